@@ -24,7 +24,7 @@ import { constraintsText, ruleName } from './messages/constraints';
 import { plainReasons } from './messages/reasons';
 import type { Circumstances } from './region-need';
 import { schedulerObstacles } from './scheduler-obstacles';
-import { meanRegionMib, storeStateOf } from './store-state';
+import { isSlowWithOthers, meanRegionMib, storeStateOf } from './store-state';
 
 const messages = {
   rulesOff: tr(
@@ -53,6 +53,9 @@ const messages = {
     'Store {store} has a Region weight of 0. PD moves its Regions away, and balances none to it.',
   ),
   slow: tr('Store {store} is slow (score {score}), so its leaders may be taken away.'),
+  slowWithOthers: tr(
+    'Store {store} is slow (score {score}), and so is another. PD evicts leaders only if a single store is slow, so these keep theirs.',
+  ),
   slowEvicted: tr('Store {store} is slow (score {score}), so evict-slow-store takes its leaders away.'),
   wasSlow: tr(
     'Store {store} was slow, and its slow score is now {score}. Until that has been 1 for a while, evict-slow-store likely keeps leaders away.',
@@ -203,7 +206,11 @@ function storeObstacles(
       const [lowSpaceRefusal] = allRefusals(view, [storageThresholdFilter], 'target', store);
       const isEvicted = store.evictedAsSlow;
       const evictedTemplate = isSlow(store) ? messages.slowEvicted : messages.wasSlow;
-      const slowTemplate = isEvicted ? evictedTemplate : messages.slow;
+      const slowTemplate = isEvicted
+        ? evictedTemplate
+        : isSlowWithOthers(view, store)
+          ? messages.slowWithOthers
+          : messages.slow;
       const slowObstacles =
         isEvicted || isSlow(store)
           ? [storeObstacle('store-slow', slowTemplate, { score: store.slowScore })]

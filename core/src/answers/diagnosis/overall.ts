@@ -72,6 +72,11 @@ export function whyOverall(question: OverallQuestion): OverallAnswer {
   const schedulers = hypotheticallyFailedIds.size > 0 ? [] : schedulersWhy(explainer, circumstances, index);
   const activeSchedulers = schedulers.filter(({ isIdle }) => !isIdle).map(({ name }) => name);
   const regions = { source: origin === 'made' ? ('made' as const) : ('dump' as const), ...counts };
+  // Generated Regions are in their places already, so they do not show whether another replica would find room.
+  const isRoomInDoubt =
+    origin === 'made' &&
+    counts.helped === 0 &&
+    foundObstacles.some(({ code }) => /^(?:low-space|disk-full)/.test(code));
   return {
     why: { regions, blockedBy, obstacles: foundObstacles, schedulers },
     ok: counts.stuck === 0 && foundObstacles.length === 0,
@@ -79,13 +84,17 @@ export function whyOverall(question: OverallQuestion): OverallAnswer {
       counts.stuck > 0
         ? stuckPoints(origin, counts, blockedBy)
         : [
-            point(
-              'placed',
-              // Generated Regions lack no replica, although the real ones do.
-              origin === 'made' && counts.helped === 0 && explainer.cluster.shortfall
-                ? message(messages.shortfall)
-                : noneStuckMessage(origin, counts, activeSchedulers),
-            ),
+            ...(isRoomInDoubt
+              ? []
+              : [
+                  point(
+                    'placed',
+                    // Generated Regions lack no replica, although the real ones do.
+                    origin === 'made' && counts.helped === 0 && explainer.cluster.shortfall
+                      ? message(messages.shortfall)
+                      : noneStuckMessage(origin, counts, activeSchedulers),
+                  ),
+                ]),
             ...obstaclePoints(foundObstacles[0]),
           ],
   };

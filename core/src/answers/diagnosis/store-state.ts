@@ -9,7 +9,11 @@ import type { ClusterView } from '../../engines/placement/model/cluster-view';
 import type { Rule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
 import type { RuleSet } from '../../engines/placement/rules/rule-set';
-import { downTimeMs, isDisconnected, isUp, legacyState } from '../../engines/placement/store/state';
+import {
+  captureSlowStore,
+  initialEvictSlowStoreState,
+} from '../../engines/placement/schedulers/evict-slow-store';
+import { downTimeMs, isDisconnected, isSlow, isUp, legacyState } from '../../engines/placement/store/state';
 import type { StoreState } from '../../model/results/simulation/store-result';
 
 /** Returns a store's state. A store that PD records as Up is Disconnected or Down if its last heartbeat is too old. */
@@ -17,6 +21,15 @@ export function storeStateOf({ nowMs, config }: ClusterView, store: Store): Stor
   if (!isUp(store)) return legacyState(store.nodeState);
   if (downTimeMs(store, nowMs) > config.schedule.maxStoreDownMs) return 'Down';
   return isDisconnected(store, nowMs) ? 'Disconnected' : 'Up';
+}
+
+/** Returns true if PD leaves the leaders on a slow store, because it is not the only slow one. */
+export function isSlowWithOthers(view: ClusterView, store: Store): boolean {
+  return (
+    isSlow(store) &&
+    !store.evictedAsSlow &&
+    captureSlowStore(initialEvictSlowStoreState, view).reason === 'too-many'
+  );
 }
 
 /** Returns the used fraction of the disk, or null if the size of the disk is unknown. */

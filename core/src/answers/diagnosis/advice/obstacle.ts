@@ -7,6 +7,7 @@ import { defaultLowSpace, diskLimitsOf, takesNoReplicas } from '../../../model/d
 import type { Obstacle } from '../../../model/results/why-result';
 import { ruleName } from '../messages/constraints';
 import type { BlockedNeed } from '../region-need';
+import { isSlowWithOthers } from '../store-state';
 import type { TroubleObstacle } from './trouble';
 
 /**
@@ -134,7 +135,10 @@ export function obstaclesOfWhyObstacle(
     ? stores
     : cluster.stores.flatMap(({ node }) => (node.role === 'tikv' ? node.id : []));
   if (code === 'disk-full') return [{ reason: code, stores: fullStores }];
-  if (code === 'store-slow') return [{ reason: 'slow-store', stores }];
+  if (code === 'store-slow') {
+    const slow = store && cluster.view.store(store.id);
+    return [{ reason: slow && isSlowWithOthers(cluster.view, slow) ? 'slow-leaders' : 'slow-store', stores }];
+  }
   if (code === 'low-space') return lowSpaceObstacles(cluster, fullStores);
   if (code === 'isolation-too-few') return [isolationObstacle(cluster, placementRule)];
   return code === 'rule-no-store' || code === 'rule-too-few-stores'

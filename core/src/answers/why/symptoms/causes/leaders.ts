@@ -9,7 +9,7 @@ import { mysqlCommand } from '../../../actions/mysql';
 import { pdCommand } from '../../../actions/pd-ctl';
 import { removeScheduler } from '../../../actions/pd-scheduling';
 import { shellWord } from '../../../actions/shell';
-import { leaderBindings, mayLead } from '../../../diagnosis/store-state';
+import { isSlowWithOthers, leaderBindings, mayLead } from '../../../diagnosis/store-state';
 import { byObstacle, type Cause, causeOf, type Proof } from '../cause';
 import type { EvidenceOf } from '../evidence';
 import { figures } from '../fields';
@@ -66,7 +66,11 @@ export const slowStore = causeOf({
   id: 'slow-store',
   name: tr('a disk that is slow, or was a short while ago'),
   fields: ['slowScore'],
-  prove: (evidence, suspect) => isSlowNow(evidence, suspect) || 'unseen',
+  prove: (evidence, suspect) => {
+    const { view } = evidence.cluster;
+    const store = view.store(suspect.store.id);
+    return (store && !isSlowWithOthers(view, store) && isSlowNow(evidence, suspect)) || 'unseen';
+  },
   look: [tr('Look at the store’s slow score of the last hour in Grafana.')],
 });
 
