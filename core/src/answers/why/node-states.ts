@@ -14,13 +14,14 @@ import { printNumber } from '../../base/units/print';
 import { absentStores, isAssumedLeaving, isTombstone } from '../../input/cluster/as-running';
 import type { Instance } from '../../input/cluster/cluster';
 import type { RunningStoreState } from '../../input/cluster/running';
+import { type VolumeKind, volumeKindsByPod } from '../../input/formats/operator/volume-kind';
 import { absentNodes, isCountedEmpty, outOfService } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import type { NextStep } from '../../model/results/next-step';
 import type { NodeNotUp, NodeStateName, NodeStateResult } from '../../model/results/why-result';
 import type { ClusterAccess, Command } from '../actions/action';
-import { patchObject, podCommands, workloadOf } from '../actions/kubectl';
+import { kubectl, patchObject, podCommands, workloadOf } from '../actions/kubectl';
 import { pdCommand } from '../actions/pd-ctl';
 import { bringBack, showNodes } from '../actions/processes';
 import { prune } from '../actions/tiup';
@@ -196,6 +197,25 @@ const podMeanings: readonly (readonly [RegExp, Template])[] = [
   [/^Evicted/, tr('The Kubernetes Node ran short of memory or disk space, and evicted the Pod.')],
 ];
 
+/** Why a Pod with such a volume is likely Pending, and what to do first. Source: pingcap/tidb-operator#5644. */
+const boundVolumes: Partial<Record<VolumeKind, { readonly meaning: Template; readonly title: Template }>> = {
+  zonal: {
+    meaning: tr(
+      'The Pod’s volume is bound to one zone, so the likely cause is that no Node there can take the Pod.',
+    ),
+    title: tr('Find the zone of the volume of {nodes}. If no Node there has room, add one in that zone.'),
+  },
+  local: {
+    meaning: tr(
+      'The Pod’s volume is bound to one Node, so the likely cause is that this Node is gone or cannot take the Pod.',
+    ),
+    title: tr('Find the Node of the volume of {nodes}, and bring it back or make room on it.'),
+  },
+};
+
+const volumePlaces =
+  'pv -o custom-columns=CLAIM:.spec.claimRef.name,PLACE:.spec.nodeAffinity.required.nodeSelectorTerms';
+
 const messages = {
   one: tr('{role} {nodes} has the state {state}.'),
   several: tr('{role} {nodes} have the state {state}.'),
@@ -215,6 +235,8 @@ export interface NodeGroup {
   /** Wordings of the headline, longest first. */
   readonly headlines: readonly Message[];
   readonly step: Unrendered<NextStep>;
+  /** The step that tests the likely cause, if the files point to one. */
+  readonly lead?: Unrendered<NextStep>;
 }
 
 type Entry = NodeNotUp & { readonly what: NodeStateName };
@@ -223,6 +245,9 @@ type Entry = NodeNotUp & { readonly what: NodeStateName };
 export function nodesNotUp(cluster: Description, only?: string): NodeGroup[] {
   const entries = entriesOf(cluster).filter(({ address }) => only === undefined || address === only);
   const groups = groupBy(entries, ({ what, role, state }) => `${what} ${role} ${state}`);
+  const volumes = volumeKindsByPod(cluster.source.cluster);
+  const bindingOf = ({ state, address }: Entry) =>
+    state === 'Pending' ? boundVolumes[volumes.get(address) ?? 'none'] : undefined;
   const explained = new Set<Template>();
   return [...groups.values()].map((group) => {
     const [{ what, role, state, address }] = group;
@@ -240,7 +265,11 @@ export function nodesNotUp(cluster: Description, only?: string): NodeGroup[] {
         state: state ?? '',
       },
     );
-    const meaning = message(podMeanings.find(([word]) => word.test(state ?? ''))?.[1] ?? usual);
+    const binding = bindingOf(group[0]);
+    const bound = addressesOf(entries.filter((entry) => bindingOf(entry) === binding));
+    const meaning = message(
+      binding?.meaning ?? podMeanings.find(([word]) => word.test(state ?? ''))?.[1] ?? usual,
+    );
     const isNew = !explained.has(meaning.template);
     explained.add(meaning.template);
     return {
@@ -254,6 +283,19 @@ export function nodesNotUp(cluster: Description, only?: string): NodeGroup[] {
         nodes: addressesOf(nodes),
         ...(step.isVital && { isVital: true }),
       },
+      ...(binding && {
+        lead: {
+          title: message(binding.title, { nodes: abbreviatedList(bound, 3) }),
+          ...commandsWithSetup(
+            [
+              kubectl(access, 'get', volumePlaces),
+              kubectl(access, 'get', 'nodes -L topology.kubernetes.io/zone'),
+            ],
+            access,
+          ),
+          nodes: bound,
+        },
+      }),
     };
   });
 }

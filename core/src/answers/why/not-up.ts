@@ -53,7 +53,10 @@ export function withNodesNotUp(answer: Answer, groups: readonly NodeGroup[]): An
     outcome,
     ...(isOutage && answer.verdict.ok && { verdict: { ok: false, sentence: text } }),
     notUp: groups.map(({ result }) => result),
-    next: withoutRepeatedSetup(isFirst ? withFirst(worst.step, steps) : steps),
+    next: withoutRepeatedSetup([
+      ...groups.flatMap(({ lead }) => lead ?? []).slice(0, 1),
+      ...(isFirst ? withFirst(worst.step, steps) : steps),
+    ]),
   };
 }
 
