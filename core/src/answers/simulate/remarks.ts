@@ -6,6 +6,7 @@ import { type Message, message, tr } from '../../base/messages/message';
 import { listOf, paragraph } from '../../base/messages/punctuation';
 import { printShare } from '../../base/units/print';
 import { isMachineLevel } from '../../input/cluster/level-names';
+import { manyRegionsOf } from '../../model/capacity/many-regions';
 import { fullPathsOf } from '../../model/description/failures/failure-domain';
 import { domainOf } from '../../model/description/nodes';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
@@ -65,6 +66,8 @@ export function simulationRemarks(
     failing || figures.outage || failures.length === 0
       ? undefined
       : stage.periods.flatMap((one) => analyticsDuring(script.start, one) ?? [])[0];
+  // The times of a simulation do not grow with the Regions that wake at once.
+  const many = manyRegionsOf(script.cluster.source.cluster, () => script.cluster);
   return remarksFrom<string>([
     { ...whyRow('survival', 'quorums', survivalMessage(ending)), rank: 'detail' },
     { ...whyRow('recovered', 'lost-data', recovery.length > 0 && paragraph(recovery)), rank: 'vital' },
@@ -95,6 +98,12 @@ export function simulationRemarks(
       ...listed,
       part: 'also',
       rank: 'vital',
+    },
+    {
+      ...whyRow('many-regions', 'regions', many?.severity === 'warning' && many.text),
+      ...listed,
+      part: 'also',
+      status: 'warning',
     },
     { ...whyRow('leaders', 'leaders', ...leaderRemarks(ending, figures.stores)), ...listed },
   ]);

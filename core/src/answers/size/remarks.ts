@@ -2,7 +2,7 @@
 
 import type { Wording } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
-import { manyRegionsOf } from '../../model/capacity/many-regions';
+import { manyRegionsOf, splitByKeysNote } from '../../model/capacity/many-regions';
 import type { Description } from '../../model/description/describe';
 import type { SizeResult } from '../../model/results/size-result';
 import {
@@ -99,6 +99,14 @@ export function sizeRemarks(
       rank: planned?.isZoneDearer ? 'main' : 'detail',
       keys: ['plannedLoss'],
       texts: [planned?.text],
+    },
+    {
+      id: 'split-keys',
+      topic: 'regions:keys',
+      part: 'why',
+      rank: 'main',
+      keys: [],
+      texts: [splitByKeysNote(described)],
     },
     note('premise', 'assumed', measuredPremises(described, orders), 'premises'),
     {

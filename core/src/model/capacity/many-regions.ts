@@ -1,13 +1,16 @@
-/** Decides whether a TiKV store has too many Regions, for `check` and for `size`. */
+/** Decides whether a TiKV store has too many Regions, for `check`, `size` and `simulate`. */
 
 import type { Severity } from '../../base/findings/finding';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
-import { printNumber } from '../../base/units/print';
+import { printBytes, printNumber } from '../../base/units/print';
+import type { Values } from '../../engines/formula/sheet';
 import { type Cluster, type Instance, isTiKV } from '../../input/cluster/cluster';
 import { mergingOf } from '../../input/config/merge-size';
 import type { Description } from '../description/describe';
-import { regionCuresOf } from '../sizing/tables/other-limits';
+import { regionSizes } from '../sizing/subject';
+import { regionCuresOf, sheetUnder } from '../sizing/tables/other-limits';
+import { typicalStoreSettings } from '../sizing/typical-settings';
 import { placedFleetOf } from './assumed-domains';
 import { usagesAllUp } from './judge';
 
@@ -42,6 +45,9 @@ const messages = {
   fromDump: tr('{store} holds {count} Regions: above {above}, {effect}. {advice}'),
   largerOrMore: tr('Make Regions larger or add stores.'),
   unmerged: tr('PD cannot merge the small ones because of {settings}. Restore the default.'),
+  byKeys: tr(
+    'Regions split at about {bytes}, long before their size of {size}, because they reach the {keys} keys of `coprocessor.region-split-keys`.',
+  ),
   small: tr('Most of them are small, so a larger Region size does not help.'),
 };
 
@@ -90,6 +96,22 @@ export function manyRegionsAdvice(described: Description | undefined, larger: Te
   if (!merging) return message(largerRegions ? larger : messages.small);
   const settings = mergingOf(described.source.cluster).stoppers.map(({ key, value }) => `${key}: ${value}`);
   return message(messages.unmerged, { settings: listOf(settings) });
+}
+
+/** Returns a sentence if a stated limit of keys at least doubles the number of Regions. */
+export function splitByKeysNote({ demand }: Description): Message | undefined {
+  const { cluster, regionBytes, copies } = demand.subject;
+  if (typicalStoreSettings(cluster).stated('coprocessor.region-split-keys') === undefined) return undefined;
+  const { regionKeys } = regionSizes(cluster, regionBytes, copies);
+  const countIn = (sheet: Values) => sheet.value('regions_count')?.mid ?? 0;
+  const count = countIn(demand.sheet);
+  if (count === 0 || 2 * countIn(sheetUnder(demand, () => ({ regionKeys: Infinity }))) > count)
+    return undefined;
+  return message(messages.byKeys, {
+    bytes: printBytes((demand.sheet.value('data')?.mid ?? 0) / count, 'decimal', 'rough'),
+    size: printBytes(regionBytes, 'binary'),
+    keys: printNumber(regionKeys),
+  });
 }
 
 /** Returns the peers on the busiest store: its used fraction of the limit `peers_most`, times that limit. */
