@@ -206,6 +206,7 @@ export { regionSplitSize } from './tikv/region-split-size';
 export { sharedReadPool } from './tikv/shared-read-pool';
 export { titan } from './tikv/titan';
 export { ttlWithoutApiV2 } from './tikv/ttl-without-api-v2';
+export { unusedRaftdbPath } from './tikv/unused-raftdb-path';
 export { advertiseAddress } from './tiup/advertise-address';
 export { badHost } from './tiup/bad-host';
 export { binlogRemoved } from './tiup/binlog-removed';

@@ -6,12 +6,15 @@ import type { Place, YamlNode } from '../../base/text/tree/node';
 import { asMap, asSequence } from '../../base/text/tree/walk';
 import type { Cluster, Instance, Role } from '../../input/cluster/cluster';
 import { sharedConfig } from '../../input/config/component-maps';
+import { instanceSettings } from '../../input/config/instance-settings';
 import { type ConfigContext, componentOfRole, configContextOf } from '../../input/config/maps';
+import { hasRaftEngine, raftEngineDirKey } from '../../input/config/raft-log';
 import { valueText } from '../../input/config/same';
 import { amountOfText } from '../../input/config/value';
 import { type ConfigEntry, configEntries, findPath } from '../../input/formats/keys';
 import { decodeUntyped } from '../../input/formats/tiup/decode';
 import type { SettingClass } from '../../input/schemas/changes/change-class';
+import { restart } from '../../input/schemas/changes/change-class';
 import { type Hazard, settingHazard } from '../../input/schemas/changes/hazards';
 import { classOfChange } from '../../input/schemas/changes/settings';
 import { type ConfigComponent, type ConfigKey, configKey } from '../../input/schemas/config/catalogue';
@@ -126,7 +129,9 @@ function changesIn(
         key,
         catalogueEntry,
         changeClass:
-          component && classOfChange(component, key, texts, configContextOf(before, component).version),
+          key === raftEngineDirKey && component === 'tikv' && ![before, after].some(runsRaftEngine)
+            ? restart('TiKV: TikvConfig::check_critical_cfg_with')
+            : component && classOfChange(component, key, texts, configContextOf(before, component).version),
         hazard: component && settingHazard(component, key, texts, configContextOf(before, component).version),
         ...texts,
         isInForce: filled === undefined && isSameValue(texts, catalogueEntry, configContext),
@@ -220,4 +225,10 @@ export function valueInForce(
     change.catalogueEntry?.defaultIn(version)?.toString() ??
     (change.key === 'schedule.max-merge-region-keys' ? '0' : undefined)
   );
+}
+
+/** Raft Engine's folder is fixed only once it holds a log. */
+function runsRaftEngine(cluster: Cluster): boolean {
+  const settingsOf = instanceSettings(cluster, 'tikv');
+  return cluster.instances.some((store) => store.role === 'tikv' && hasRaftEngine(settingsOf(store)));
 }

@@ -7,6 +7,7 @@ import { atLeast } from '../../base/facts/versions';
 import { booleanOf } from '../../base/text/tree/scalar';
 import type { Values } from '../../engines/formula/sheet';
 import { defaultSettings, type InstanceSettings } from '../../input/config/instance-settings';
+import { hasRaftEngine } from '../../input/config/raft-log';
 import { isPartitionedEngine } from '../../input/config/storage-engine';
 import type { Storing } from '../results/proposal/space-ratio';
 import { leastSpaceFactor, type SpaceSettings } from '../results/size/space-settings';
@@ -48,14 +49,15 @@ export const engineOf = remembered((subject: Subject): Engine => {
   const shares = sharesOf(subject, minBlobBytesOf(settings));
   // Raft Engine writes each entry once. Without it, Raft's log is in a second RocksDB, which writes each entry three
   // times: to its own log, in a flush, and in one compaction. Most entries are deleted before a second compaction.
-  const hasRaftEngine = booleanOf(settings.word('raft-engine.enable'), 'tiup') === true;
-  const raftLogWrites = hasRaftEngine ? 1 : 3;
+  const raftLogWrites = hasRaftEngine(settings) ? 1 : 3;
   return {
     ...amplificationOf(subject, settings, shares),
     // The partitioned engine has no write-ahead log in RocksDB.
     logBytes: raftLogWrites + (isPartitionedEngine(settings.stated('storage.engine')) ? 0 : 1),
     purgeBytes: settings.amount('raft-engine.purge-threshold') ?? 10 * 2 ** 30,
-    logFileBytes: hasRaftEngine ? settings.amount('raft-engine.target-file-size') || 128 * 2 ** 20 : 0,
+    logFileBytes: hasRaftEngine(settings)
+      ? settings.amount('raft-engine.target-file-size') || 128 * 2 ** 20
+      : 0,
     titanShare: shares.blobs,
   };
 });

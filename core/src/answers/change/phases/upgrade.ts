@@ -7,8 +7,10 @@ import { roleName } from '../../../base/facts/roles';
 import { atLeast } from '../../../base/facts/versions';
 import { type Message, message, tr } from '../../../base/messages/message';
 import { asScalar } from '../../../base/text/tree/walk';
-import type { Cluster } from '../../../input/cluster/cluster';
+import { type Cluster, isTiKV } from '../../../input/cluster/cluster';
 import { componentMaps } from '../../../input/config/component-maps';
+import { instanceSettings } from '../../../input/config/instance-settings';
+import { raftdbPathKey, raftdbPathUse } from '../../../input/config/raft-log';
 import { findPath } from '../../../input/formats/keys';
 import { configKeys } from '../../../input/schemas/config/catalogue';
 import type { Difference } from '../../../model/difference/difference';
@@ -53,6 +55,15 @@ const oldestStarts = [
 ];
 
 const messages = {
+  raftLogMoves: {
+    ...tr(
+      'The upgrade moves the Raft log from {path} to the data disk, because Raft Engine ignores `raftstore.raftdb-path` in {to}. To keep it on its disk, first set `raft-engine.dir` to a folder beside {path}, as a change of its own.',
+    ),
+    short: tr('The upgrade moves the Raft log to the data disk'),
+  },
+  raftLogMissed: tr(
+    'In {to}, Raft Engine’s folder defaults to one inside {path}, but today’s log is in the data directory. TiKV can then refuse to start. First set `raft-engine.dir` by hand to the folder `raft-engine` in each store’s data directory.',
+  ),
   tooOld: tr(
     'The upgrade guide leads to {to} only from {oldest} or later. Upgrade from {from} to such a release first.',
   ),
@@ -83,7 +94,7 @@ export const upgradePhase: Phase = (runbook) => {
   if (isUnchanged) return;
   // The roles whose version changes in a Kubernetes manifest. If there are none, as on TiUP, all instances restart.
   const roles = new Set(versionChanges.flatMap(({ sets }) => sets.map(({ role }) => role)));
-  runbook.risks.push(...changedDefaults(runbook.difference));
+  runbook.risks.push(...raftLogRisks(runbook.difference), ...changedDefaults(runbook.difference));
   const oldest = oldestStarts.find((start) => atLeast(to, start.to))?.oldest;
   if (oldest !== undefined && !atLeast(from, oldest))
     runbook.risks.push(message(messages.tooOld, { from, to, oldest }));
@@ -109,6 +120,20 @@ export const upgradePhase: Phase = (runbook) => {
   // On TiUP the upgrade action has already recorded the new version.
   if (runbook.cluster.isKubernetes) runbook.cluster = { ...runbook.cluster, version: to };
 };
+
+/** Returns a risk if the upgrade changes where a store looks for its Raft log. */
+function raftLogRisks({ before, after }: Difference): Message[] {
+  const [today, later] = [instanceSettings(before, 'tikv'), instanceSettings(after, 'tikv')];
+  const risks = after.instances.filter(isTiKV).flatMap((store) => {
+    const old = before.instances.find(({ id }) => id === store.id);
+    const settings = later(store);
+    const [was, is] = [old && raftdbPathUse(today(old)), raftdbPathUse(settings)];
+    const args = { path: settings.stated(raftdbPathKey) ?? '', to: settings.version };
+    if (was === 'used' && is === 'ignored') return message(messages.raftLogMoves, args);
+    return was === 'ignored' && is === 'inherited' ? message(messages.raftLogMissed, args) : [];
+  });
+  return risks.slice(0, 1);
+}
 
 /** Returns true if some TiDB reports another version than the one that it runs. */
 function hasCustomServerVersion(cluster: Cluster, version: string): boolean {
