@@ -4,6 +4,7 @@
  * difference between today's files and the dumps of the running cluster.
  */
 
+import { findingsBeside } from '../answers/change/judge/files';
 import { type ChangeRequest, planningChange } from '../answers/change/plan';
 import type { Phase, RefusalKind } from '../answers/change/runbook';
 import type { Side, Sides } from '../answers/change/sides';
@@ -23,6 +24,7 @@ import { LineIndex } from '../base/text/tree/lines';
 import type { ParsedFile, Place } from '../base/text/tree/node';
 import { absolute } from '../base/text/tree/place';
 import { errorsFirst } from '../check/errors-first';
+import { abandonedStores } from '../input/cluster/as-running';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf } from '../input/cluster/described-in';
 import { standInsOf } from '../input/cluster/stand-ins';
@@ -33,6 +35,7 @@ import type { AnswerOutcome } from '../model/results/outcome';
 import type { ChangeResult } from '../model/results/proposal/change-result';
 import { catalogue } from '../rules/catalogue';
 import { runRulesOn } from '../rules/run';
+import { unusedRaftdbPath } from '../rules/tikv/unused-raftdb-path';
 import { standIn } from '../rules/tiup/stand-in';
 import { withDriftedNodes } from '../workspace/proposal/drifted-nodes';
 import { droppedValueCode } from '../workspace/proposal/dropped-values';
@@ -295,7 +298,9 @@ function newErrorReporter(today: OpenedCluster, wanted: OpenedCluster, sides: Si
       ...workspace.findings.filter(
         ({ code, at }) => code === droppedValueCode && at.block.path === cluster.path,
       ),
-      ...runRulesOn(cluster, { clusters: [cluster], plan: undefined }),
+      ...findingsBeside(abandonedStores(sides.today.cluster), cluster, (one) =>
+        runRulesOn(one, { clusters: [one], plan: undefined }),
+      ),
     ]
       .filter(
         ({ severity, code }) => severity === 'error' || (severity === 'warning' && code !== standIn.code),
@@ -316,6 +321,9 @@ function newErrorReporter(today: OpenedCluster, wanted: OpenedCluster, sides: Si
       findings.filter((finding) => finding.code === code).length;
     // A finding counts as new if the wanted files have more findings of its code than today's files.
     const isNew = ({ code, severity }: (typeof wantedFindings)[number]) => {
+      // The upgrade has its own risk, which says how to prevent this.
+      if (code === unusedRaftdbPath.code && today.cluster.version.value !== wanted.cluster.version.value)
+        return false;
       const mayRepeat =
         severity === 'warning' && !settingCodes.test(code) && runbook.difference.added.length > 0;
       return mayRepeat

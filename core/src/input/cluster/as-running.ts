@@ -110,11 +110,14 @@ export function heartbeatsOf({ running, instances }: Cluster) {
 
 /** Returns the stores that PD is removing and that send no heartbeats, as after a wiped disk. They will not run again. */
 export function abandonedStores(cluster: Cluster): Instance[] {
-  const { running, instances } = cluster;
-  const leaving = running ? instances.filter((one) => running.storeOf.get(one)?.state === 'Offline') : [];
-  if (leaving.length === 0) return [];
+  const { running, shown, instances } = cluster;
+  if (running === undefined && shown === undefined) return [];
   const { sinceMs } = heartbeatsOf(cluster);
-  return leaving.filter((store) => (sinceMs(store) ?? 0) > disconnectedAfterMs);
+  return instances.filter(
+    (one) =>
+      shown?.states.get(one.id)?.isAbandoned ??
+      (running?.storeOf.get(one)?.state === 'Offline' && (sinceMs(one) ?? 0) > disconnectedAfterMs),
+  );
 }
 
 /** Returns the cluster as it runs if the nodes with these ids are down. */

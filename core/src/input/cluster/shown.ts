@@ -24,6 +24,8 @@ export interface ShownState {
   readonly state: RunningStoreState | undefined;
   /** The state as the output spells it, such as `Pending Offline` or `CrashLoopBackOff`. */
   readonly word: string;
+  /** True for a store that is down, and that PD is also removing. */
+  readonly isAbandoned?: true;
   /** The place of the comment or the output that shows the state. */
   readonly at: Place;
 }

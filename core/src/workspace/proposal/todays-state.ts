@@ -195,7 +195,9 @@ function shownAfter(
   const states = new Map<string, ShownState>();
   for (const node of [...leaving, ...silent]) {
     const [place, state] = [stayingById.get(node.id)?.head, silent.has(node) ? 'Down' : 'Offline'] as const;
-    if (place !== undefined) states.set(node.id, { state, word: state, at: place });
+    const isAbandoned = silent.has(node) && leaving.has(node);
+    if (place !== undefined)
+      states.set(node.id, { state, word: state, at: place, ...(isAbandoned && { isAbandoned }) });
   }
   const shown = wanted.shown ?? today.demand.subject.cluster.shown;
   if (shown === undefined && states.size === 0) return undefined;

@@ -7,7 +7,7 @@ import { message, tr } from '../../../base/messages/message';
 import { booleanOf } from '../../../base/text/tree/scalar';
 import { asScalar } from '../../../base/text/tree/walk';
 import { abandonedStores } from '../../../input/cluster/as-running';
-import type { Cluster } from '../../../input/cluster/cluster';
+import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import { componentMaps } from '../../../input/config/component-maps';
 import { findPath } from '../../../input/formats/keys';
 import type { ClusterState } from '../../actions/action';
@@ -31,7 +31,20 @@ const noPump = tr('TiDB does not start with binlog.enable while there is no Pump
 /** Matches the rule families whose errors mirror the validation in TiUP and in the servers. */
 const validationCodes = /^(?:tiup|config)\//;
 
-const isAboutResources = ({ code }: Finding) => code.startsWith('resources/');
+/**
+ * Returns the findings of a file that cannot show that some of its nodes are gone. Those nodes still block their ports
+ * and folders, but take no memory.
+ */
+export function findingsBeside(gone: readonly Instance[], cluster: Cluster, findings: Checker['findings']) {
+  const isAboutResources = ({ code }: Finding) => code.startsWith('resources/');
+  const all = findings(cluster);
+  const instances = cluster.instances.filter(({ id }) => gone.every((one) => one.id !== id));
+  if (instances.length === cluster.instances.length || !all.some(isAboutResources)) return all;
+  return [
+    ...all.filter((one) => !isAboutResources(one)),
+    ...findings({ ...cluster, instances }).filter(isAboutResources),
+  ];
+}
 
 /** Returns the topology or the manifests of a state as the text of a file. */
 export function storedText({ cluster, topology, objects }: ClusterState): string {
@@ -54,21 +67,14 @@ export function filesJudge({ sides, start, difference }: Runbook, { read, findin
       return { cluster, flaws: once(() => flawsIn(cluster())) };
     });
   };
-  // A stored file does not show that a node is gone. Such a node still blocks its ports and folders, but takes no memory.
-  const goneIds = [
+  const gone = [
     ...abandonedStores(sides.today.cluster),
     ...difference.removed.filter(({ id }) => start.dead.has(id)),
-  ].map(({ id }) => id);
-  const findingsIn = (cluster: Cluster) => {
-    const [all, instances] = [findings(cluster), cluster.instances.filter(({ id }) => !goneIds.includes(id))];
-    if (instances.length === cluster.instances.length || !all.some(isAboutResources)) return all;
-    return [
-      ...all.filter((one) => !isAboutResources(one)),
-      ...findings({ ...cluster, instances }).filter(isAboutResources),
-    ];
-  };
+  ];
   const flawsIn = (cluster: Cluster | undefined) =>
-    cluster === undefined ? [] : [...findingsIn(cluster).map(flawOf), ...binlogFlaws(cluster)];
+    cluster === undefined
+      ? []
+      : [...findingsBeside(gone, cluster, findings).map(flawOf), ...binlogFlaws(cluster)];
   const startAnalysis = once(() => analysisOf(start));
   const flawsAtEnds = once(() => [...startAnalysis().flaws(), ...flawsIn(sides.wanted.cluster)]);
   // A flaw is new unless it is at least as bad in today's cluster or in the wanted cluster. Two values say how bad it
