@@ -41,7 +41,7 @@ export const leaderRuleIds = {
 /** Returns the rules that keep the leaders in these places. */
 export function leaderRulesOf(cluster: RuledCluster, places: LeaderPlaces): Rule[] {
   const { copies } = cluster;
-  const { leader, leaderArea, besideLeader, far } = leaderPlacementOf(cluster, places);
+  const { leader, leaderArea, inDomain, inArea, far } = leaderPlacementOf(cluster, places);
   const constraint = (op: 'in' | 'notIn', label: StoreLabel | undefined) =>
     label === undefined ? [] : [{ key: label.key, op, values: [label.value] }];
   const rule = (
@@ -65,11 +65,18 @@ export function leaderRulesOf(cluster: RuledCluster, places: LeaderPlaces): Rule
     // PD never adds the first peer of a rule with an isolation level, and a rule of one peer needs none.
     isolationLevel: id === leaderRuleIds.others ? cluster.isolationLevel : '',
   });
-  const [leaders, farCopies] = [Number(leader !== undefined), Number(far !== undefined)];
+  const farCopies = Number(far !== undefined);
+  // PD keeps only the peers of one rule apart. So several voters in the leaders' domain share a rule, and the other
+  // copies become followers, to which PD gives no leader.
+  const keepsSeveral = far === undefined && inArea > 1;
+  const leaders = keepsSeveral && inDomain === inArea ? inArea : Math.min(1, inArea);
   return [
-    rule(leaderRuleIds.leader, 'leader', leaders, constraint('in', leader)),
-    rule(leaderRuleIds.beside, 'voter', besideLeader, constraint('in', leader)),
-    rule(leaderRuleIds.others, 'voter', copies - leaders - besideLeader - farCopies, [
+    rule(leaderRuleIds.leader, leaders > 1 ? 'voter' : 'leader', leaders, constraint('in', leader)),
+    rule(leaderRuleIds.beside, 'voter', inArea - leaders, [
+      ...constraint('in', leaderArea),
+      ...constraint('notIn', inDomain === 1 ? leader : undefined),
+    ]),
+    rule(leaderRuleIds.others, keepsSeveral ? 'follower' : 'voter', copies - inArea - farCopies, [
       ...constraint('notIn', leaderArea),
       ...constraint('notIn', far),
     ]),

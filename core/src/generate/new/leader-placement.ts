@@ -1,5 +1,6 @@
 /** Decides how many copies each of the leaders' rules gets, for `design` and for the edits. */
 
+import { majority } from '../../base/facts/majority';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import { levelNamed } from '../../input/cluster/level-names';
 import { defaultCopies } from './wishes';
@@ -26,39 +27,71 @@ export interface RuledCluster {
 interface LeaderPlacement extends LeaderPlaces {
   /** The domain around the leader that the other voters stay out of. */
   readonly leaderArea: StoreLabel | undefined;
-  /** The number of voters that share the leader's domain, because the other domains would hold a majority otherwise. */
-  readonly besideLeader: number;
+  /** The number of voters in the leader's domain, and in all of that area. Both count the leader. */
+  readonly inDomain: number;
+  readonly inArea: number;
 }
+
+type Store = RuledCluster['stores'][number];
+
+/** The loss of one domain can be survived only among at least this many. */
+const leastDomains = 3;
 
 /** Returns where the copies of each Region go. A place with no stores, or with all of them, is dropped. */
 export function leaderPlacementOf(
   { copies, locationLabels: levels, stores, survived = '' }: RuledCluster,
   places: LeaderPlaces,
 ): LeaderPlacement {
-  const storesAt = (label: StoreLabel | undefined) =>
-    stores.filter((store) => label && store[label.key]?.toLowerCase() === label.value.toLowerCase());
+  const isAt = (label: StoreLabel | undefined) => (store: Store) =>
+    label !== undefined && store[label.key]?.toLowerCase() === label.value.toLowerCase();
   const ifUsable = (label: StoreLabel | undefined) =>
-    storesAt(label).length > 0 && storesAt(label).length < stores.length ? label : undefined;
+    stores.some(isAt(label)) && !stores.every(isAt(label)) ? label : undefined;
   const far = copies >= defaultCopies ? ifUsable(places.far) : undefined;
   const leader = ifUsable(places.leader);
-  if (leader === undefined) return { far, leaderArea: undefined, besideLeader: 0 };
+  const first = stores.find(isAt(leader));
+  if (leader === undefined || first === undefined)
+    return { far, leaderArea: undefined, inDomain: 0, inArea: 0 };
   // To survive the loss of a region, the other voters must be outside the leader's region, not only its zone.
-  const key = levelNamed(levels, survived);
-  const value = key && levels.indexOf(key) < levels.indexOf(leader.key) && storesAt(leader)[0]?.[key];
+  const key = levels
+    .slice(0, Math.max(0, levels.indexOf(leader.key)))
+    .find(
+      (level) =>
+        level === levelNamed(levels, survived) ||
+        new Set(stores.flatMap((store) => store[level]?.toLowerCase() ?? [])).size >= leastDomains,
+    );
+  const value = key && first[key];
   const leaderArea = (key && value && !far && ifUsable({ key, value })) || leader;
-  // The leader's domain takes further copies until no other domain holds a majority, as far as that can be had.
-  const farStores = new Set(storesAt(far));
-  const areaLevels = levels.slice(0, levels.indexOf(leaderArea.key) + 1);
-  const nearDomains = new Set(
-    stores
-      .filter((store) => !farStores.has(store) && store[leaderArea.key] !== undefined)
-      .map((store) => areaLevels.map((level) => store[level]?.toLowerCase()).join()),
-  );
-  const nearCopies = copies - Number(far !== undefined);
-  return {
-    leader,
-    far,
-    leaderArea,
-    besideLeader: Math.max(1, Math.floor(nearCopies / nearDomains.size)) - 1,
-  };
+  const near = stores.filter((store) => !isAt(far)(store) && store[leaderArea.key] !== undefined);
+  const chosen = [first];
+  while (chosen.length < copies - Number(far !== undefined)) {
+    // Among equally isolated stores, the leader's area gets the copy, unless it would then hold a majority.
+    const wantsMore = chosen.filter(isAt(leaderArea)).length + 1 < majority(copies);
+    const costsOf = (store: Store) => [
+      ...neighboursOf(store, chosen, levels),
+      Number(isAt(leaderArea)(store) !== wantsMore),
+    ];
+    chosen.push(near.reduce((best, store) => (isLess(costsOf(store), costsOf(best)) ? store : best), first));
+  }
+  const countAt = (label: StoreLabel) => chosen.filter(isAt(label)).length;
+  return { leader, far, leaderArea, inDomain: countAt(leader), inArea: countAt(leaderArea) };
+}
+
+/**
+ * Counts the chosen copies on a store, and then those in its domain on each level. PD puts the next copy where these
+ * are fewest. Source: tikv/pd, `DistinctScore`.
+ */
+function neighboursOf(store: Store, chosen: readonly Store[], levels: readonly string[]): number[] {
+  let around = chosen;
+  return [
+    chosen.filter((other) => other === store).length,
+    ...levels.map((level) => {
+      around = around.filter((other) => other[level]?.toLowerCase() === store[level]?.toLowerCase());
+      return around.length;
+    }),
+  ];
+}
+
+function isLess(one: readonly number[], other: readonly number[]): boolean {
+  const index = one.findIndex((value, at) => value !== other[at]);
+  return (one[index] ?? 0) < (other[index] ?? 0);
 }

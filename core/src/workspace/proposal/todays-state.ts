@@ -144,7 +144,9 @@ function movesLeaders(today: Cluster, wanted: Cluster): boolean {
   const placesOf = ({ placement }: Cluster) =>
     (placement?.ruleFiles ?? [])
       .flatMap(({ rules }) => rules)
-      .flatMap(({ rule }) => (rule.role === 'leader' ? JSON.stringify(rule.labelConstraints) : []));
+      .flatMap(({ rule }) =>
+        [rule.role, rule.id].includes('leader') ? JSON.stringify(rule.labelConstraints) : [],
+      );
   return placesOf(wanted).some((place) => !placesOf(today).includes(place));
 }
 

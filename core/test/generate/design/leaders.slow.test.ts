@@ -27,8 +27,8 @@ describe('design keeps the leaders in the zone of the application', () => {
       const text = (name: string) => own.find(({ path }) => path === name)?.text ?? '';
       const [leader] = JSON.parse(text('leaders.json'));
       assert.deepEqual(
-        [leader.role, leader.label_constraints],
-        ['leader', [{ key, op: 'in', values: ['w'] }]],
+        [leader.role, leader.count, leader.label_constraints],
+        ['voter', 2, [{ key, op: 'in', values: ['w'] }]],
       );
       assert.match(text('leaders.sh'), /placement-rules save.*member leader_priority/s);
       // A write saves four of its five trips between regions, of 30 ms each.
