@@ -15,6 +15,7 @@ import {
   trouble,
 } from '../../model/results/verdict';
 import { busyLinkCheck } from '../conditions/busy-link';
+import { besideOverload } from '../conditions/used-servers';
 import { serviceChecks } from '../simulate/outcome';
 
 const messages = {
@@ -22,6 +23,7 @@ const messages = {
   notServing: tr('Cannot tell the waits: no request would be served'),
   unknownSite: tr('network.links names the unknown site “{name}”, so that entry is ignored'),
   unknownZone: tr('workload.zone names the unknown site “{name}”, so it is ignored'),
+  tooFew: tr('The TiDB beside the leaders are too few to give every query the short wait'),
   ignored: tr('An entry of network.links is ignored'),
   region: [
     tr('A round trip between regions is assumed to take {time}.'),
@@ -45,15 +47,22 @@ export function downChecks(cluster: Description, down: readonly FailedDomain[]):
 }
 
 /** Returns the conditions that the waits rest on what the plan says, and that no link is busy. */
-export function linkChecks({ demand }: Description, network: Network, serves: boolean): Check[] {
+export function linkChecks(cluster: Description, network: Network, serves: boolean): Check[] {
   const notServing = { ...trouble('unknown', message(messages.notServing)), weight: -1 };
   const waits: Check = {
     what: 'waits',
-    trouble: serves ? ignoredKey(network) : notServing,
+    trouble: serves ? (ignoredKey(network) ?? tooFewServers(cluster, network)) : notServing,
     rests: assumedRoundTrip(network),
   };
-  const links = serves ? busyLinkCheck(demand, network) : undefined;
+  const links = serves ? busyLinkCheck(cluster.demand, network) : undefined;
   return links ? [links, waits] : [waits];
+}
+
+/** Returns a warning if the waits take the application to use servers that cannot carry it. */
+function tooFewServers(cluster: Description, network: Network): Trouble | undefined {
+  return network === cluster.network && besideOverload(cluster)
+    ? trouble('warning', message(messages.tooFew))
+    : undefined;
 }
 
 /** Returns a warning if an entry of `network.links`, or `workload.zone`, counts for nothing. */

@@ -2,7 +2,7 @@
 
 import { sum } from '../../base/collections/sum';
 import { type Message, message, tr } from '../../base/messages/message';
-import { listOf } from '../../base/messages/punctuation';
+import { listOf, paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printWait } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
@@ -18,6 +18,7 @@ import type { NetworkResult } from '../../model/results/network/network-result';
 import { remarksFrom } from '../../model/results/statements/remark';
 import { verdictOf } from '../../model/results/verdict';
 import { linkTrafficOf } from '../../model/sizing/link-traffic';
+import { besideOverload } from '../conditions/used-servers';
 import { withOutageFirst } from '../judge/outage-first';
 import { downChecks, linkChecks } from './checks';
 import { lossResult, worstSiteLoss } from './site-loss';
@@ -38,6 +39,7 @@ const messages = {
   mean: tr(
     'The application is assumed to use the TiDB of {count} sites, so the first line gives their mean. If it runs in one site, set `workload.zone`.',
   ),
+  addServers: tr('Add TiDB there, and set `workload.zone` so that `size` counts them.'),
   notServing: tr('No waits are shown, because requests are not served in this state.'),
   oneSite: tr(
     'The files place all nodes in one site. To describe several, give the nodes labels such as `zone` or `region`.',
@@ -102,7 +104,9 @@ export function networkAnswer(cluster: Description, down: readonly FailedDomain[
 }
 
 /** Returns what the answer says besides its figures. */
-function networkRemarks({ nodes }: Description, network: Network, serves: boolean) {
+function networkRemarks(cluster: Description, network: Network, serves: boolean) {
+  const { nodes } = cluster;
+  const overload = serves && network === cluster.network && besideOverload(cluster);
   const { sites, links, leaders, application } = network;
   const siteCount = sites.all.length;
   const leading = leaders.filter(({ share }) => share > 0).map(({ site }) => site.name);
@@ -119,6 +123,7 @@ function networkRemarks({ nodes }: Description, network: Network, serves: boolea
     { id: 'write-hops', topic: 'waits:write', part: 'why', rank: 'main', keys: [], texts: [serves && message(messages.writeHops, roundTripsOf('write', network))] },
     { id: 'unused-link', topic: 'links:unused', part: 'todo', rank: 'vital', keys: ['notes'], texts: links.unused.map((unused) => unusedEntryMessage(network, unused)) },
     { id: 'close-reads', topic: 'waits:replicas', part: 'also', rank: 'main', keys: ['notes'], texts: serves ? closeReadsProblem(network) : [] },
+    { id: 'few-servers', topic: 'load', part: 'todo', rank: 'vital', keys: ['notes'], texts: [overload && paragraph([overload.sentence, message(messages.addServers)])] },
     { id: 'one-site', topic: 'zones', part: 'reason', rank: 'main', keys: ['notes'], texts: [siteCount === 1 && message(messages.oneSite)] },
     { id: 'many-sites', topic: 'count:sites', part: 'also', rank: 'main', keys: ['notes'], texts: [siteCount > maxListedSites && message(messages.tooMany, { count: siteCount, most: maxListedSites })] },
     { id: 'no-tidb', topic: 'tidb:unlisted', part: 'assumed', rank: 'main', keys: ['notes'], texts: [nodes.every(({ role }) => role !== 'tidb') && message(messages.noTidb)] },

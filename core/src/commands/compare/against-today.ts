@@ -1,6 +1,7 @@
 /** Puts an option beside today's cluster: the machines that come and go, what it gains, and what cannot be compared. */
 
 import { once } from '../../base/collections/remembered';
+import { besideOverload } from '../../answers/conditions/used-servers';
 import { type Message, message, tr, type Wording } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
 import { asClause, listOf, paragraph } from '../../base/messages/punctuation';
@@ -64,7 +65,10 @@ export interface Findings {
   readonly explanation?: Message;
 }
 
-export type AgainstToday = Pick<ComparedOption, 'added' | 'removed' | 'revealsDistances' | 'unmodelled'>;
+export type AgainstToday = Pick<
+  ComparedOption,
+  'added' | 'removed' | 'revealsDistances' | 'unmodelled' | 'waitsNeedCpu'
+>;
 
 /** The fields of today itself, and of an option that cannot be read. */
 export const likeToday: AgainstToday = { added: 0, removed: 0 };
@@ -101,7 +105,9 @@ export function againstToday(today: Side, option: Named): AgainstToday & Finding
   const isRevealed = ({ isGain, what, loss }: Weighed) =>
     !isGain && (what === 'capacity' || loss?.harm === 'stops-service') && revealsLoad();
   const revealsLoad = once(() => isOverloadedByLoss(option.figures) && onlyAddsRoom(before, after));
+  const overload = besideOverload(after);
   return {
+    ...(overload && !besideOverload(before) && { waitsNeedCpu: overload.at }),
     added: machinesOnlyIn(after, before),
     removed: machinesOnlyIn(before, after),
     ...(hidesDistances && { revealsDistances: true }),

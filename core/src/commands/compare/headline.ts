@@ -40,6 +40,7 @@ const messages = {
   but: tr('But it {difference}.'),
   also: tr('It also {difference}.'),
   inReturn: tr('In return, it {difference}.'),
+  waitAndPrice: tr('It {gain}, but also {difference}.'),
   shared: tr('With or without {option}, {verdict}.'),
   doubt: tr('{verdict}.'),
   sharedDoubt: tr('{verdict}. That is also true today.'),
@@ -161,14 +162,20 @@ function reasonsOf(
     one && one !== lead && !(hasPrice && one === price) ? [one] : [],
   );
   const isOk = last.outcome.status === 'ok';
+  const mark = remark('mark', !isOk && !isVerdictTold && markSentence(today, last, lead));
+  // The drawbacks and the mark would take both sentences, so a shorter wait shares the first.
+  const sharesSentence = gain?.isWait && gain !== lead && untold.length > 0 && mark.length > 0;
   const drawbacks = remark(
     'drawback',
     untold.length > 0 &&
-      message(hasPrice || lead.isDrawback ? messages.also : messages.but, {
-        difference: listOf(untold.map(({ text }) => text)),
-      }),
+      message(
+        sharesSentence ? messages.waitAndPrice : hasPrice || lead.isDrawback ? messages.also : messages.but,
+        {
+          difference: listOf(untold.map(({ text }) => text)),
+          gain: gain?.text ?? '',
+        },
+      ),
   );
-  const mark = remark('mark', !isOk && !isVerdictTold && markSentence(today, last, lead));
   const asReason = (one: ReturnType<typeof remark>[number]) =>
     ({ ...one, part: 'reason', rank: 'vital' }) as const;
   if (uneven?.cause) {

@@ -1,7 +1,7 @@
 /** Chooses the differences that the verdict on an option names, and gives the option its mark. */
 
 import { type Message, message, tr, type Wording } from '../../base/messages/message';
-import { printNumber, printWait } from '../../base/units/print';
+import { printNumber, printShare, printWait } from '../../base/units/print';
 import { levelWord } from '../../model/results/names';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import { addedCost } from '../../model/results/proposal/added-cost';
@@ -18,6 +18,7 @@ import { unevenLoss } from './uneven-loss';
 const messages = {
   noWay: tr('has no safe change plan'),
   overloaded: tr('cannot carry its load'),
+  fewServers: tr('needs {share} of the CPU of the TiDB beside the leaders'),
   enlarges: tr('needs {factor} times the disk space for its data'),
   saves: tr('saves {cost} {currency} a month'),
   costs: tr('costs {cost} {currency} more a month'),
@@ -54,6 +55,7 @@ export interface Phrase {
   readonly isNovel?: boolean;
   readonly isDrawback?: boolean;
   readonly isCost?: boolean;
+  readonly isWait?: boolean;
 }
 
 /** The same phrase may stand in several fields. */
@@ -153,11 +155,15 @@ function phraseOf(
   if (what === 'cost' && cost) return cost;
   const isDrawback = drawbacks.includes(difference);
   const isNovel = !isDrawback && what === 'survival';
-  return { text, isDrawback, isNovel, ...(what === 'latency' ? { clause: short } : { short }) };
+  return { text, isDrawback, isNovel, ...(what === 'latency' ? { clause: short, isWait: true } : { short }) };
 }
 
 function riskOf(today: ComparedOption, option: ComparedOption, lost: Phrase | undefined): Phrase | undefined {
   if (option.change?.ok === false) return { text: message(messages.noWay), isDrawback: true };
+  if (option.waitsNeedCpu && !lost) {
+    const share = printShare(option.waitsNeedCpu, 'rough');
+    return { text: message(messages.fewServers, { share }), isDrawback: true };
+  }
   const factor = unsizedRatio(today, option);
   const text = message(messages.enlarges, { factor: printFactor(factor) });
   return lost ?? (factor > 1 ? { text, isDrawback: true } : undefined);
@@ -167,11 +173,15 @@ function riskOf(today: ComparedOption, option: ComparedOption, lost: Phrase | un
  * Returns the gain for which the change is probably made. Replicas that stay apart during a repair are a side effect, and
  * so is the room for a repair if today's cluster is short.
  */
-function purposeOf(today: ComparedOption, { gains }: ComparedOption): OptionDifference | undefined {
+function purposeOf(today: ComparedOption, { gains, edits }: ComparedOption): OptionDifference | undefined {
+  const wait = edits?.some(asksForShorterWait) && gains.find(({ what }) => what === 'latency');
+  if (wait) return wait;
   const harm = gains[0]?.loss?.harm;
   const isSideEffect = harm === 'repairs-itself' || (harm === 'no-repair' && today.untilMonth === 0);
   return (isSideEffect && gains.find(({ what }) => what === 'capacity' || what === 'component')) || gains[0];
 }
+
+const asksForShorterWait = (edit: string) => /^\s*leaders\b/i.test(edit);
 
 /** Words the difference of the bills. If it changes with the load, it is that of the last planned month. */
 function costPhrase(today: ComparedOption, last: ComparedOption): Phrase | undefined {

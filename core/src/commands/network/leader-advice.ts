@@ -1,10 +1,11 @@
 /** Advises where the leaders should be. The advice is tried with the edit `leaders`, and promises what that edit gives. */
 
 import { setLeaderPriority } from '../../answers/actions/pd-settings';
+import { overloadAt } from '../../answers/conditions/used-servers';
 import { commandTargetOf } from '../../answers/diagnosis/advice/command-target';
 import { commandsWithSetup } from '../../answers/diagnosis/advice/next-steps';
 import { ignoredKey } from '../../answers/network/checks';
-import { message, tr } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printWait } from '../../base/units/print';
 import { type Description, describeCluster } from '../../model/description/describe';
@@ -26,6 +27,7 @@ const messages = {
     'With the leaders in {place}, a write waits {write}, if the application uses only the TiDB there.',
   ),
   pdLeader: tr('With PD’s leader in {place}, beside the leaders of the Regions, a write waits {write}.'),
+  addFirst: tr('So add TiDB there first.'),
   byHand: tr(
     'The edit `leaders` does not apply to these files. Keep the leaders there with a placement policy or with rules, and give a PD member there the highest leader_priority.',
   ),
@@ -69,13 +71,16 @@ export function leaderAdviceOf(
   const trial = tried(opened, best.place, name);
   if (trial === undefined) {
     const sentence = message(moves(network, origins) ? messages.ifBeside : messages.leaders, args);
-    const price = [leadingStoresMessage(best.network, name)];
+    const price = [...overloadPrice(cluster, origins, name), leadingStoresMessage(best.network, name)];
     return { site: name, edit: null, ...expected, sentence, price, byHand: message(messages.byHand) };
   }
-  // Leaders in one zone of a region leave room for a second replica in that region. Leaders in the whole region do not.
+  // Among three regions, leaders in a whole region wait about as long as in one of its zones, and have more stores.
   const [[key, city] = [], zone] = best.site.path;
   const losesLevel = ({ after }: Trial) => lostLevels(cluster, after).length > 0;
-  const wider = zone && city && losesLevel(trial) ? tried(opened, `${key}=${city}`, city) : undefined;
+  const cities = network.sites.all.map((site) => site.city);
+  const isWide = new Set(cities).size >= 3 && cities.filter((one) => one === best.site.city).length > 1;
+  const wider =
+    zone && city && (isWide || losesLevel(trial)) ? tried(opened, `${key}=${city}`, city) : undefined;
   const chosen = [...(wider && !losesLevel(wider) ? [wider] : []), trial].find(({ after }) =>
     isWorthIt(writeMs, meanWaitsOf(after.network).writeMs),
   );
@@ -100,11 +105,22 @@ function tried(today: OpenedCluster, place: string, name: string): Trial | undef
 
 function triedAdvice(before: Description, { edit, name, after }: Trial): Advice {
   const waits = meanWaitsOf(after.network);
-  const template = moves(before.network, after.network.application.places)
-    ? messages.ifBeside
-    : messages.leaders;
+  const { places } = after.network.application;
+  const template = moves(before.network, places) ? messages.ifBeside : messages.leaders;
   const sentence = message(template, { place: name, write: printWait(waits.writeMs) });
-  return { site: name, edit, ...waits, sentence, price: leaderPriceOf(before, after, name) };
+  return {
+    site: name,
+    edit,
+    ...waits,
+    sentence,
+    price: [...overloadPrice(before, places, name), ...leaderPriceOf(before, after, name)],
+  };
+}
+
+/** Names the overload and its cure, if the application moves to TiDB servers that cannot carry it. */
+function overloadPrice(cluster: Description, origins: readonly SiteShare[], place: string): Message[] {
+  const overload = moves(cluster.network, origins) && overloadAt(cluster, origins, place);
+  return overload ? [overload.sentence, message(messages.addFirst)] : [];
 }
 
 /** Returns the advice for a cluster in which only PD's leader is far from the leaders of the Regions. */

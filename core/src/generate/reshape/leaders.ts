@@ -2,7 +2,10 @@
 
 import { type Message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
+import { stringText } from '../../base/text/edit/render';
 import type { Rule } from '../../engines/placement/model/rule';
+import type { StoreLabel } from '../../engines/placement/model/store';
+import { isNamed } from '../../model/network/sites';
 import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { directiveEdit } from '../copy/directives';
@@ -26,6 +29,9 @@ const messages = {
     'Another location is also called {place}, and would get leaders too. Rename one of them first.',
   ),
   noPd: tr('{place} has no PD, so the timestamps still come from elsewhere.'),
+  follows: tr(
+    'The application is assumed to use only the TiDB in {place} after the change. If it runs elsewhere, set workload.zone.',
+  ),
   application: tr(
     'If the application runs in {place}, also set workload.zone. The latency then assumes local leaders.',
   ),
@@ -35,7 +41,8 @@ export function leaders(proposal: Proposal, placeText: string): Result<Proposal>
   const read = readLeaderPlaces(proposal, placeText);
   if (!read.ok) return read;
   const { places, notes } = read.result;
-  return inTurn(placingLeaders(places), withoutPdLeader)(withNotes(proposal, ...notes));
+  const following = followingLeaders(proposal, places.leader);
+  return inTurn(placingLeaders(places), withoutPdLeader, following)(withNotes(proposal, ...notes));
 }
 
 /** Returns the rules that the edit would write, or undefined if it refuses the place. It edits no file. */
@@ -47,7 +54,7 @@ export function rulesOfLeadersEdit(proposal: Proposal, placeText: string): reado
 function readLeaderPlaces(
   proposal: Proposal,
   placeText: string,
-): Result<{ places: LeaderPlaces; notes: readonly Message[] }> {
+): Result<{ places: LeaderPlaces & { leader: StoreLabel }; notes: readonly Message[] }> {
   const cluster = described(proposal);
   const place = readPlace(cluster, placeText);
   if (!place.ok) return place;
@@ -67,18 +74,39 @@ function readLeaderPlaces(
   const exact = Object.entries(location).filter(isExact);
   if (exact.length === 0) return refused(messages.sameName, args);
   const leader = finestLabelOf(Object.fromEntries(exact), cluster.levels);
-  const notes = [
-    ...(residents.some(({ role }) => role === 'pd') ? [] : [editNote('problem', messages.noPd, args)]),
-    ...(proposal.plan?.workload.zone === undefined
-      ? [editNote('assumption', messages.application, args)]
-      : []),
-  ];
+  const notes = residents.some(({ role }) => role === 'pd') ? [] : [editNote('problem', messages.noPd, args)];
   return { ok: true, result: { places: { leader, far }, notes } };
+}
+
+/**
+ * Returns the step that places the application. Without `workload.zone`, the waits are those of the TiDB beside the
+ * leaders. The load follows only that key, so the step writes it if there are queries to carry.
+ */
+function followingLeaders(before: Proposal, { value: place }: StoreLabel): Step {
+  const zone = before.plan?.workload.zone?.value;
+  const isFromEarlierEdit =
+    before.today.plan?.workload.zone === undefined && zone === leaderPlacesOf(before).leader?.value;
+  return (proposal) => {
+    if (zone !== undefined && !isFromEarlierEdit) return changed(proposal, {});
+    const { network, demand } = described(proposal);
+    const near = network.servers.filter(({ site }) => isNamed(site, place));
+    const moves = near.length > 0 && near.length < network.servers.length;
+    return changed(proposal, {
+      entries:
+        moves && demand.subject.workload.knowsQueries
+          ? [{ path: ['workload', 'zone'], yaml: stringText(place) }]
+          : [],
+      notes: [editNote('assumption', moves ? messages.follows : messages.application, { place })],
+    });
+  };
 }
 
 /** Removes the comment that names PD's leader, because the new priorities elect another. */
 const withoutPdLeader: Step = (proposal) => {
   const file = proposal.workspace.files.find(({ path }) => path === proposal.cluster.path)?.parsed;
-  const isNamed = file?.directives.some(({ name }) => name === 'pd-leader');
-  return changed(proposal, file && isNamed ? { edits: [directiveEdit(file, 'pd-leader', undefined)] } : {});
+  const hasComment = file?.directives.some(({ name }) => name === 'pd-leader');
+  return changed(
+    proposal,
+    file && hasComment ? { edits: [directiveEdit(file, 'pd-leader', undefined)] } : {},
+  );
 };

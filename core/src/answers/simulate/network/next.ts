@@ -7,7 +7,6 @@ import { listOf, paragraph } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
 import { printDuration, printShare } from '../../../base/units/print';
 import { whyNoPlaceForForwarding } from '../../../input/config/forwarding-place';
-import { loadAfter } from '../../../model/capacity/serving-load';
 import type { Description } from '../../../model/description/describe';
 import { serviceWithout } from '../../../model/description/failures/service';
 import type { Cut } from '../../../model/network/cuts';
@@ -17,6 +16,7 @@ import { byName } from '../../../model/network/sites';
 import type { NextStep } from '../../../model/results/next-step';
 import { stopsService } from '../../../model/results/service';
 import { forwardingTime } from '../../../simulator/simulation/client';
+import { serverOverload } from '../../conditions/used-servers';
 import { busyDetourOf, isCuredByForwarding, withForwarding } from '../../cuts/forwarding';
 import type { Ending } from '../ending';
 import { cutNames } from './title';
@@ -127,10 +127,7 @@ function detourOf(cluster: Description, reach: Reach): Message[] {
 /** Warns if the TiDB servers that still serve every query cannot carry the whole load. */
 function overloadOf(cluster: Description, reach: Reach, seats: readonly PdSeat[]): Message[] {
   const serving = new Set(originsThatServe(reach, seats).flatMap(({ servers }) => servers));
-  const unused = new Set(cluster.nodes.filter(({ role, id }) => role === 'tidb' && !serving.has(id)));
-  const cpu = loadAfter(cluster, unused, new Set()).busy.find(
-    ({ scope, resource, at }) => scope === 'tidb' && resource === 'cpu' && at > 1,
-  );
+  const cpu = serverOverload(cluster, serving);
   if (cpu === undefined) return [];
   return [
     message(cpu.guess ? messages.perhapsOverloaded : messages.overloaded, {

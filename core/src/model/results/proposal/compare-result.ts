@@ -138,6 +138,8 @@ export interface ComparedOption extends ApplicationWaits {
   readonly readMs: Interval | null;
   /** Set if this option states where today's machines are or how far apart, and today's latency rests on assumptions instead. */
   readonly revealsDistances?: true;
+  /** Set if this option's waits assume TiDB servers that cannot carry the load, and today's do not. It is the share of their CPU that they would need. */
+  readonly waitsNeedCpu?: number;
   /** The middle estimate of the highest QPS. Null without a known QPS and known cores. */
   readonly mostQps: number | null;
   /** What the nodes hold and serve, as in `size`. Absent if the option has no figures. */
