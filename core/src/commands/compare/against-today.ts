@@ -1,7 +1,7 @@
 /** Puts an option beside today's cluster: the machines that come and go, what it gains, and what cannot be compared. */
 
-import { once } from '../../base/collections/remembered';
 import { besideOverload } from '../../answers/conditions/used-servers';
+import { once } from '../../base/collections/remembered';
 import { type Message, message, tr, type Wording } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
 import { asClause, listOf, paragraph } from '../../base/messages/punctuation';

@@ -104,4 +104,13 @@ network: { zone: 6 ms }`;
       const { headline, reason } = edited.result.outcome;
       assert.match(`${headline} ${reason}`, /cuts a write’s wait from 20 ms to 6\.7 ms/);
     });
+
+  for (const other of ['replicas 1', 'replicas 2', 'remove 1 pd', 'add 3 tikv'])
+    for (const cpu of [15, 45])
+      it(`stays in the verdict beside “${other}”, at ${cpu} % of TiDB’s CPU`, () => {
+        const answer = compare(spread(cpu), [], { edits: [other, 'leaders zone=a'] });
+        assert.ok(answer.ok);
+        const { headline, reason } = answer.result.outcome;
+        assert.match(`${headline} ${reason}`, /write’s wait from 20 ms to/);
+      });
 });
