@@ -15,9 +15,9 @@ export interface Judgement {
   readonly message: Message;
   /**
    * The cause of a miss: a resource is short (`capacity`), Regions lose their quorum (`quorum`), PD or TiDB is lost
-   * (`service`), or something takes too long (`time`).
+   * (`service`), something takes too long (`time`), or a restore does not fit on a disk (`space`).
    */
-  readonly cause?: 'capacity' | 'quorum' | 'service' | 'time';
+  readonly cause?: 'capacity' | 'quorum' | 'service' | 'time' | 'space';
   /** The missing information that would decide an unknown objective. `places` means the locations of the nodes. */
   readonly missing?: 'places' | 'hardware' | 'workload' | 'measurement';
   /**
@@ -31,14 +31,23 @@ export interface Judgement {
   readonly shortfall?: Shortfall;
   /** Set if the objective is missed only by a guess. This trouble then gives its mark and its words. */
   readonly unproved?: Trouble;
+  /** A warning that gives the mark, if the objective is missed only later, or only by a wider reading of it. */
+  readonly caveat?: Trouble;
+  /** For the cause `space`: the number of TiKV on which the restore would fit. */
+  readonly fitsWith?: number;
+  /** What ends the miss or the caveat, in whole sentences, if no order of nodes does. */
+  readonly cure?: Message;
 }
 
 /** Returns the verdict on one objective. */
 export function judgedOutcome(
-  { status, message, unproved }: Judgement,
+  { status, message, unproved, caveat }: Judgement,
   objective: ObjectiveName,
 ): Unrendered<AnswerOutcome> {
   const objectiveTrouble =
     status === 'met' ? undefined : trouble(status === 'missed' ? 'failed' : 'unknown', message);
-  return verdictOf([{ what: `objectives.${objective}`, trouble: unproved ?? objectiveTrouble }], [message]);
+  return verdictOf(
+    [{ what: `objectives.${objective}`, trouble: unproved ?? caveat ?? objectiveTrouble }],
+    [message],
+  );
 }

@@ -6,6 +6,9 @@
 import type { Unrendered } from '../../base/messages/rendered';
 import { mapInSteps, type Steps } from '../../base/steps';
 import { diskPartsReader } from '../../model/budgets/disk/instance-parts';
+import { usesOf } from '../../model/budgets/uses';
+import { placedFleetOf } from '../../model/capacity/assumed-domains';
+import type { Shortfall } from '../../model/capacity/judge';
 import {
   type FirstReachedLimit,
   firstReachedLimitOf,
@@ -15,6 +18,7 @@ import {
   type JudgedComponent,
   maxLimitSearchMonths,
 } from '../../model/capacity/limit/deciding';
+import { hasUnequalDisks } from '../../model/capacity/limit/tikv-disks';
 import { toDecidingLimit } from '../../model/capacity/limit/wording';
 import { repairingInPlace } from '../../model/capacity/losses/repair-way';
 import { isBeyond } from '../../model/capacity/usage';
@@ -25,6 +29,7 @@ import { dateAfter } from '../../model/results/size/dates';
 import type { LimitCurve } from '../../model/results/size-result';
 import { lazyInterval } from '../../model/sizing/intervals';
 import type { Outlook } from '../../model/sizing/work';
+import { needsSampleOf } from '../judge/losses';
 import { unknownIfGuessed } from '../objectives/capacity';
 import type { Counter } from './count-nodes';
 import { proposedOrdersOf } from './needs';
@@ -79,7 +84,9 @@ export function* limitCurve(
   // The judge expects PD to balance the stores. But no failure makes a disk emptier than a dump shows it.
   const { component, resource, limit } = usage;
   const fullest = resource === 'disk-space' ? fullestInService(cluster, component) : undefined;
-  const leastUse = fullest ? fullest.use + (usage.failure ? repairShareOf(cluster, fullest.scope) : 0) : 0;
+  const leastUse = fullest
+    ? fullest.use + (usage.failure ? repairShareOf(cluster, fullest.scope) : 0)
+    : unevenFillOf(cluster, usage);
   const presentUse = (outlook: Outlook) =>
     Math.max(leastUse, highestUseOf(presentNodes, usage, demand, outlook).use);
   const months = hasGrowth(demand) ? monthsOf(deciding, horizon) : [0];
@@ -110,6 +117,14 @@ export function* limitCurve(
     ...toDecidingLimit(reached, useToday, demand, today),
     points,
   };
+}
+
+/** Returns today's fill of the fullest of unequal disks, for a limit with all nodes up. The judge may only have their mean. */
+function unevenFillOf(cluster: Description, { component, resource, failure }: Shortfall): number {
+  if (resource !== 'disk-space' || failure !== undefined || !hasUnequalDisks(placedFleetOf(cluster)))
+    return 0;
+  const uses = usesOf(cluster, 0, needsSampleOf(cluster));
+  return uses.find((one) => one.component === component && one.resource === resource)?.use ?? 0;
 }
 
 /** Returns the share of its disk that a repair adds to a store that compresses worse. The judge knows all other stores. */

@@ -344,9 +344,18 @@ export function monthsAhead({ demand }: Description, horizon: number): number | 
 /** Returns the condition for one objective of the plan. */
 function objectiveCheck(
   cluster: Description,
-  { objective, status, missing = 'places', message: why, likelyHolds, unproved }: NamedObjectiveJudgement,
+  {
+    objective,
+    status,
+    missing = 'places',
+    message: why,
+    likelyHolds,
+    unproved,
+    caveat,
+  }: NamedObjectiveJudgement,
 ): Check {
   const what = `objectives.${objective}` as const;
+  if (caveat) return { what, trouble: caveat };
   if (status === 'missed') {
     const goal = message(goalNames[objective]);
     return { what, trouble: unproved ?? trouble('failed', why, message(messages.missed, { goal })) };

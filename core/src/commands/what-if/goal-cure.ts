@@ -1,13 +1,17 @@
-/** Finds the fix of `check` that ends a missed `objectives.survive`, which more nodes would not end. */
+/** Finds what ends a missed objective that more nodes would not end: a fix of `check` for `survive`, or the cure of `restore`. */
 
 import { judgingObjectives } from '../../answers/objectives/objectives';
+import { judgeRestore } from '../../answers/objectives/restore';
+import { isShortage } from '../../answers/size/outcome';
 import { provenOf } from '../../answers/size/schedule/expected';
+import { plannedMonths } from '../../answers/size/schedule/period';
 import { groupBy } from '../../base/collections/maps';
-import { formatIn, type Language, tr, withoutRepeats } from '../../base/messages/message';
+import { formatIn, type Language, render, tr, withoutRepeats } from '../../base/messages/message';
 import { joined, listOf } from '../../base/messages/punctuation';
 import { toEnd } from '../../base/steps';
 import { clusterFindings } from '../../check/analyse';
 import { trialOf } from '../../check/trial';
+import { describeCluster } from '../../model/description/describe';
 import type { NextStep } from '../../model/results/next-step';
 import { type AnswerOutcome, markOf } from '../../model/results/outcome';
 import { catalogue } from '../../rules/catalogue';
@@ -18,8 +22,22 @@ const cure = tr('Fix {paths} first: {fixes}.<cli> `regionwise check` gives the l
 /** The families of the rules about where the replicas go. A spare domain only helps the repair, so it is not tried. */
 const placingCodes = /^(policies|placement-rules|replicas|labels)\/(?!isolation-no-spare)/;
 
-/** Tries the first fixes of each rule together on copies of the files. Returns those of the first rule that helps. */
+/** Returns the step that ends a missed objective in `outcome`, which is the verdict for `horizon` months. */
 export function goalCureOf(
+  proposal: Proposal,
+  outcome: AnswerOutcome,
+  language: Language,
+  horizon?: number,
+): NextStep | undefined {
+  const fix = survivalCureOf(proposal, outcome, language);
+  if (fix || !isShortage(markOf({ outcome }, 'objectives.restore') ?? 'ok')) return fix;
+  const described = describeCluster(proposal.cluster, proposal.plan);
+  const advice = judgeRestore(described, horizon ?? plannedMonths(described))?.cure;
+  return advice && { title: render(advice, language), commands: [] };
+}
+
+/** Tries the first fixes of each rule together on copies of the files. Returns those of the first rule that helps. */
+function survivalCureOf(
   proposal: Proposal,
   outcome: AnswerOutcome,
   language: Language,

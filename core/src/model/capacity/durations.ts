@@ -1,8 +1,11 @@
-/** Estimates how long a backup, a restore and the first import take on the present nodes. */
+/** Estimates how long a backup, a restore and the first import take on the present nodes, and whether a restore fits. */
 
 import { remembered } from '../../base/collections/remembered';
+import { sum } from '../../base/collections/sum';
 import type { GivenValue, Sheet } from '../../engines/formula/sheet';
 import type { Description } from '../description/describe';
+import { writableShare } from '../disks/account/limits';
+import { storeDisks } from '../disks/account/store-disks';
 import type { Duration } from '../results/size-result';
 import { sources } from '../sizing/assumptions';
 import { billedMonthInputs } from '../sizing/billed-month';
@@ -12,24 +15,64 @@ import { atEachEnd, roundedAtEachEnd } from '../sizing/intervals';
 import type { Work } from '../sizing/work';
 import { placedFleetOf } from './assumed-domains';
 import { workFractionsByNode } from './node-parts';
+import { isBeyond } from './usage';
+
+/**
+ * Returns each TiKV's share of the data, by node id: what a restore writes to it (`copies`), or what it leads. BR
+ * scatters the Regions evenly, as far as the placement rules allow. Source: pingcap/tidb#47418.
+ */
+function sharesOf(cluster: Description, demand: Demand, month: number, dividedBy: 'copies' | 'leaders') {
+  // The shares come from dividing a dummy `Work` of amount 1 among the stores.
+  const work: Work = {
+    component: 'tikv',
+    resource: 'restore',
+    amount: () => 1,
+    shareByCopies: dividedBy === 'copies' ? 1 : 0,
+    copies: 1,
+    limit: 1,
+    typicalCapacity: 1,
+  };
+  return workFractionsByNode(placedFleetOf(cluster), demand, work, month);
+}
+
+/** A disk that is too small for what a restore writes to it. All sizes are those of the whole disk, in bytes. */
+export interface SmallDisk {
+  readonly sizeBytes: number;
+  readonly restoredBytes: number;
+  /** The size at which the restore leaves the usual free space. */
+  readonly leastBytes: number;
+  /** `restoredBytes` divided by the room for them. */
+  readonly need: number;
+}
+
+/**
+ * Returns the TiKV disks of known size on which a restore of the data of `month` does not fit, the tightest first. From
+ * v8.3, BR checks that before it starts. Source: pingcap/tidb br/pkg/task/restore.go, EstimateTikvUsage.
+ */
+export function tooSmallForRestore(cluster: Description, month: number): SmallDisk[] {
+  const snapshotBytes = backupSheet(cluster, month).value('snapshot_bytes')?.mid ?? 0;
+  const shares = sharesOf(cluster, cluster.demand, month, 'copies');
+  const writable = writableShare(cluster.demand);
+  const usable = Math.min(writable, cluster.demand.sheet.value('usable_share')?.mid || 1);
+  return [...storeDisks(cluster)]
+    .flatMap(([id, { sharedBy, sizeBytes: partBytes, otherBytes }]) => {
+      const stores = sharedBy.filter(({ role }) => role === 'tikv');
+      if (stores[0]?.id !== id || partBytes === 0) return [];
+      const restoredBytes = snapshotBytes * sum(stores.map((store) => shares.get(store.id) ?? 0));
+      const sizeBytes = partBytes * sharedBy.length;
+      const takenBytes = otherBytes * sharedBy.length;
+      const need = restoredBytes / Math.max(1, writable * sizeBytes - takenBytes);
+      const leastBytes = (restoredBytes + takenBytes) / usable;
+      return isBeyond(need, 1) ? { sizeBytes, restoredBytes, leastBytes, need } : [];
+    })
+    .sort((a, b) => b.need - a.need);
+}
 
 /** Returns the inputs of the backup formulas that depend on the month and on the placement of the copies. */
 export function durationInputs(cluster: Description, demand: Demand, month: number): [string, GivenValue][] {
   if (!demand.subject.workload.knowsData) return [];
-
-  // Returns the largest share of any store: the fraction of the data that it holds (`copies`) or leads (`leaders`).
   const largestShare = (dividedBy: 'copies' | 'leaders'): number => {
-    // The shares come from dividing a dummy `Work` of amount 1 among the stores.
-    const work: Work = {
-      component: 'tikv',
-      resource: 'restore',
-      amount: () => 1,
-      shareByCopies: dividedBy === 'copies' ? 1 : 0,
-      copies: 1,
-      limit: 1,
-      typicalCapacity: 1,
-    };
-    const parts = workFractionsByNode(placedFleetOf(cluster), demand, work, month);
+    const parts = sharesOf(cluster, demand, month, dividedBy);
     const { replicas, stores } = demand.subject;
     // If no store got a share, assume an even division.
     return Math.max(0, ...parts.values()) || (dividedBy === 'copies' ? replicas : 1) / stores;
@@ -66,8 +109,10 @@ export function backupSheet(cluster: Description, month: number): Sheet {
  */
 export function durationsOf(cluster: Description, month: number): Duration[] {
   const sheet = backupSheet(cluster, month);
-  return (['backup', 'restore', 'import'] as const).flatMap((what) => {
+  return (['backup', 'restore', 'import', 'replay'] as const).flatMap((what) => {
     const seconds = sheet.value(`${what}_time`);
-    return seconds === undefined ? [] : { what, ms: roundedAtEachEnd((end) => seconds[end] * 1000) };
+    return seconds === undefined || (what === 'replay' && seconds.mid === 0)
+      ? []
+      : { what, ms: roundedAtEachEnd((end) => seconds[end] * 1000) };
   });
 }

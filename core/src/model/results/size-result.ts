@@ -233,7 +233,8 @@ export interface HeadroomLimit {
 
 /** The duration of a backup or a restore of the data at the horizon, or of the first import of today's data. */
 export interface Duration {
-  readonly what: 'backup' | 'restore' | 'import';
+  /** `replay` is the time that a day of the log backup adds to a restore. It is only present with `backups.log`. */
+  readonly what: 'backup' | 'restore' | 'import' | 'replay';
   readonly ms: Interval;
 }
 

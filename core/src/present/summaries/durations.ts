@@ -6,12 +6,16 @@ import type { Duration } from '../../model/results/size-result';
 
 const messages = {
   all: tr('The first import takes {import}, a backup {backup}, a restore {restore}.'),
+  withReplay: tr(
+    'The first import takes {import}, a backup {backup}, a restore {restore}. Replaying a day of the log adds {replay}.',
+  ),
   range: tr('{mid} ({low}–{high})'),
 };
 
-/** Returns one sentence with the three durations. Returns none if any is missing, as when the amount of data is unknown. */
+/** Words the durations. Returns nothing if one of the first three is missing, as when the amount of data is unknown. */
 export function durationRemark(durations: readonly Duration[], language: Language): string[] {
-  if (durations.length < 3) return [];
+  const hasReplay = durations.some(({ what }) => what === 'replay');
+  if (durations.length < (hasReplay ? 4 : 3)) return [];
   const format = formatIn(language);
   const textsByOperation = durations.map(({ what, ms }) => {
     const [low = '', mid = '', high = ''] = [ms.low, ms.mid, ms.high].map((end) =>
@@ -26,5 +30,5 @@ export function durationRemark(durations: readonly Duration[], language: Languag
       low === high ? mid : format(messages.range, { low: withoutUnit(low), mid, high: withoutUnit(high) }),
     ];
   });
-  return [format(messages.all, Object.fromEntries(textsByOperation))];
+  return [format(hasReplay ? messages.withReplay : messages.all, Object.fromEntries(textsByOperation))];
 }

@@ -69,11 +69,12 @@ describe('the fullest of unequal disks', () => {
         const run = simulate(files, { today, fail: 'tidb=10.0.3.1:4000', seed: 1 });
         assert.ok(run.ok);
         const expected = Math.max(...run.result.stores.map((store) => diskFill(store, 'before')));
-        const { uses, budgetsToday } = sized(files);
+        const { uses, budgetsToday, curve } = sized(files);
         const disks = budgetsToday.filter(
           (one) => one.resource === 'disk' && one.components.includes('tikv'),
         );
         assertNear(uses.find(({ resource }) => resource === 'disk-space')?.use, expected, 'the use');
+        if (repair === 'replace') assertNear(curve?.points[0]?.use.mid, expected, 'the curve');
         assertNear(
           Math.max(...disks.map((one) => usedBytesOf(one) / (one.totalBytes ?? 0))),
           expected,

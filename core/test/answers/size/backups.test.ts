@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { check } from '#core/index';
+import { markOf } from '#core/model/results/outcome';
 import { size } from '../../lazy-size/library';
 
 const hourMs = 3_600_000;
@@ -98,5 +99,77 @@ describe('objectives.restore', () => {
         codes.filter((one) => one.startsWith('plan/')),
         code === undefined ? [] : [code],
       );
+    });
+});
+
+describe('a restore onto unequal disks', () => {
+  const withSmall = (disk: string) => ({
+    more: `objectives: { restore: 8 h, repair: replace }
+hosts: { ${[1, 2].map((at) => `10.0.1.${at}: { disks: [{ size: ${disk}, bandwidth: 250 MB/s }] }`).join(', ')} }`,
+  });
+
+  // Each of six stores gets 1.8 TB × 3 ÷ 6 = 900 GB, which takes 1.27 h.
+  for (const [disk, status] of [
+    ['600 GB', 'failed'],
+    ['890 GB', 'failed'],
+    ['910 GB', 'ok'],
+    ['2 TB', 'ok'],
+  ] as const)
+    it(`gives each store an even share, so two disks of ${disk} are ${status}`, () => {
+      const { outcome, durations } = sized(withSmall(disk));
+      assert.equal(markOf({ outcome }, 'objectives.restore') ?? 'ok', status);
+      const restore = durations.find(({ what }) => what === 'restore');
+      assert.equal(((restore?.ms.mid ?? 0) / hourMs).toFixed(2), '1.27');
+    });
+
+  it('is met with the disks that the answer asks for', () => {
+    const [, disk = ''] =
+      /grow the 2 smallest TiKV disks to (.*)\.$/.exec(`${sized(withSmall('600 GB')).cure?.title}`) ?? [];
+    // 900 GB ÷ 79 %.
+    assert.equal(disk, '1.2 TB');
+    assert.equal(sized(withSmall(disk)).outcome.status, 'ok');
+  });
+
+  it('only warns if it fits until the data has grown', () => {
+    const { outcome } = sized({ ...withSmall('1 TB'), data: '3.6 TB, growth: 30 %/year' });
+    assert.equal(outcome.status, 'warning');
+    assert.match(outcome.headline, /^In month 12, a restore writes 1\.17 TB/);
+  });
+
+  it('is left to an order whose stores make room for it', () => {
+    const { outcome, needs } = sized({ data: '20 TB', more: 'objectives: { restore: 24 h }' });
+    assert.ok(needs.some(({ component, short }) => component === 'tikv' && short));
+    assert.equal(markOf({ outcome }, 'objectives.restore'), undefined);
+  });
+});
+
+describe('the replay of a log backup', () => {
+  const withLog = (goal: string, stores = 6, backups = 'log: 7 days') => ({
+    stores,
+    more: `objectives: { restore: ${goal} }\nbackups: { ${backups} }\nobserved: { ingest: 4 MB/s }`,
+  });
+
+  // A mean day logs 4 MB/s × 50 % × 24 h × 0.6 = 104 GB. A store applies 30 GiB an hour, of three replicas.
+  for (const [stores, backups, hours] of [
+    [6, 'log: 7 days', '1.61'],
+    [12, 'log: 7 days', '0.80'],
+    [6, 'log: 12 h', '0.80'],
+    [6, 'snapshots: 7', undefined],
+  ] as const)
+    it(`takes ${hours ?? 'no'} hours on ${stores} stores with ${backups}`, () => {
+      const replay = sized(withLog('8 h', stores, backups)).durations.find(({ what }) => what === 'replay');
+      assert.equal(replay && (replay.ms.mid / hourMs).toFixed(2), hours);
+    });
+
+  // The snapshot takes 1.27 h, and both take 2.88 h.
+  for (const [goal, status, advised] of [
+    ['1 h', 'failed', undefined],
+    ['2 h', 'warning', '3 h'],
+    ['3 h', 'ok', undefined],
+  ] as const)
+    it(`makes a goal of ${goal} ${status}`, () => {
+      const { outcome, cure } = sized(withLog(goal));
+      assert.equal(outcome.status, status);
+      assert.equal(/objectives\.restore to (.*?),/.exec(`${cure?.title}`)?.[1], advised);
     });
 });

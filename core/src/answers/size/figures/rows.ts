@@ -17,7 +17,7 @@ interface FigureRow {
   /** `cluster`, or a component if the figure is for one node of that component. */
   readonly scope: string;
   /** What the files must provide. Without it, the figure is meaningless and is left out. */
-  readonly needs?: 'data' | 'queries' | 'zones' | 'tiflash' | 'backups' | 'backup-price';
+  readonly needs?: 'data' | 'queries' | 'zones' | 'tiflash' | 'backups' | 'backup-price' | 'log';
 }
 
 const storage: readonly FigureRow[] = [
@@ -125,6 +125,7 @@ const backups: readonly FigureRow[] = [
   { name: 'backup.cost', formula: 'backup_cost', scope: 'cluster', needs: 'backup-price' },
   { name: 'backup.time', formula: 'backup_time', scope: 'cluster', needs: 'data' },
   { name: 'restore.time', formula: 'restore_time', scope: 'cluster', needs: 'data' },
+  { name: 'restore.replay', formula: 'replay_time', scope: 'cluster', needs: 'log' },
   { name: 'import.time', formula: 'import_time', scope: 'cluster', needs: 'data' },
 ];
 
@@ -174,6 +175,8 @@ function hasInputsFor({ name, needs }: FigureRow, { subject }: FigureContext, sh
       return knowsTraffic(subject) && subject.network.sites.all.length > 1;
     case 'backups':
       return keepsBackups(subject.plan);
+    case 'log':
+      return subject.plan?.backups.log !== undefined;
     case 'backup-price':
       return keepsBackups(subject.plan) && subject.plan?.prices.s3 !== undefined;
     case 'tiflash':

@@ -12,7 +12,7 @@ import {
   type UnrenderedOutcome,
 } from '../../../model/results/verdict';
 import { needsSampleOf } from '../../judge/losses';
-import { judgingObjectives } from '../../objectives/objectives';
+import { judgingObjectives, type NamedObjectiveJudgement } from '../../objectives/objectives';
 import { isEnough, isOrderForSpace, type Order } from '../order';
 import { nodesTrouble, sizeChecks, sizeOutcome } from '../outcome';
 import { asStated } from '../schedule/expected';
@@ -48,11 +48,13 @@ export function judgeOrders(
     (name) => plan?.objectives[name] && (isEnough(needs) !== false || name === 'restore'),
   );
   // An order's `short` is null if the present nodes are enough.
-  const addsStores = needs.some(({ component, short }) => component === 'tikv' && short !== null);
-  // If the order adds stores, do not report a restore that is too slow for lack of capacity.
+  const stores = needs.find(({ component, short }) => component === 'tikv' && short !== null)?.count.mid;
+  // If the order adds stores, do not report a restore that they make fast enough, or for which they make room.
+  const isCured = ({ objective, cause, fitsWith = Infinity }: NamedObjectiveJudgement) =>
+    objective === 'restore' && stores !== undefined && (cause === 'capacity' || fitsWith <= stores);
   const objectives = toEnd(
     judgingObjectives(described, horizon, { only: objectivesToJudge, depth: 'sample' }),
-  ).filter(({ objective, cause }) => !(objective === 'restore' && addsStores && cause === 'capacity'));
+  ).filter((judgement) => !isCured(judgement));
   const losses = sizeLossChecks(described, horizon, today, needs.find(isOrderForSpace)?.short?.daysLeft);
   const checks = withoutProofByEstimate(
     sizeChecks(described, { needs, uses, horizon, today }, objectives, losses),

@@ -26,7 +26,7 @@ export const backupInputs: readonly Input[] = [
   {
     name: 'fullest_store_share',
     unit: 'share',
-    title: tr('Share of the data on the fullest store'),
+    title: tr('Largest share of the data that a restore writes to one store'),
   },
   {
     name: 'leading_store_share',
@@ -182,9 +182,28 @@ export const backupFormulas: readonly Formula[] = [
       'max(restore_start + snapshot_bytes * fullest_store_share / restore_speed, restore_time_least)',
     title: tr('Time of a restore'),
     explanation: tr(
-      'A restore writes every replica, so the fullest store ends last. Replaying the log backup and rebuilding TiFlash take more time.',
+      'A restore spreads the replicas evenly, whatever the disks are. Replaying the log backup and rebuilding TiFlash take more time.',
     ),
     source: 'TiDB documentation: br-pitr-guide',
+  },
+  {
+    name: 'br_replay_speed',
+    unit: 'B/s',
+    expression: { low: '15 GiB/h', mid: '30 GiB/h', high: '60 GiB/h' },
+    title: tr('BR’s speed of replaying the log on one store'),
+    explanation: tr('The vendor measured 30 GiB/h, counted over all replicas. The ends are assumptions.'),
+    source: 'TiDB documentation: br-pitr-guide',
+  },
+  {
+    name: 'replay_time',
+    unit: 's',
+    expression:
+      'write_rate * load_factor * mean_load * log_backup_ratio * min(log_retention, 24 h) * fullest_store_share / br_replay_speed',
+    title: tr('Time to replay the log of a day'),
+    explanation: tr(
+      'A restore to a point in time applies the log since the last snapshot. That is assumed to be a day of mean load.',
+    ),
+    source: derivedSource,
   },
   {
     name: 'import_speed',
