@@ -342,18 +342,8 @@ export function monthsAhead({ demand }: Description, horizon: number): number | 
 }
 
 /** Returns the condition for one objective of the plan. */
-function objectiveCheck(
-  cluster: Description,
-  {
-    objective,
-    status,
-    missing = 'places',
-    message: why,
-    likelyHolds,
-    unproved,
-    caveat,
-  }: NamedObjectiveJudgement,
-): Check {
+function objectiveCheck(cluster: Description, judgement: NamedObjectiveJudgement): Check {
+  const { objective, status, missing = 'places', message: why, likelyHolds, unproved, caveat } = judgement;
   const what = `objectives.${objective}` as const;
   if (caveat) return { what, trouble: caveat };
   if (status === 'missed') {

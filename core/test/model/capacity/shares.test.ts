@@ -71,6 +71,6 @@ describe('the highest use of a disk that is 50 % full on average, and has a limi
         component: 'tikv',
         usages: (_demand, _outlook, way) => [{ ...usage, scalable: way === 'in-place' ? inPlace : 0.5 }],
       };
-      assert.equal(highestUseOf(judged, usage, cluster.demand, today), expected);
+      assert.equal(highestUseOf(judged, usage, cluster.demand, today).use, expected);
     });
 });
