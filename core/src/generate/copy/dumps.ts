@@ -61,9 +61,11 @@ export function copiedDumps(
   });
 }
 
-/** Empties the leader in the output of `pd-ctl member`. It edits the text, because the ids of members have 64 bits. */
+/** Empties the leader and the priorities in the output of `pd-ctl member`. It edits the text, because the ids of members have 64 bits. */
 function withoutLeader(text: string): string {
-  return text.replace(/("(?:etcd_)?leader"\s*:\s*)\{[^{}]*\}/g, '$1{}');
+  return text
+    .replace(/("(?:etcd_)?leader"\s*:\s*)\{[^{}]*\}/g, '$1{}')
+    .replace(/("leader_priority"\s*:\s*)-?\d+/g, (_, key) => `${key}0`);
 }
 
 /** Returns the value of a node that was read from JSON. */

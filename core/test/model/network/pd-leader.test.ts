@@ -1,4 +1,7 @@
 import { strict as assert } from 'node:assert';
+import { wholeCluster } from '#core/commands/compare/files-to-write';
+import { withEdits } from '#core/commands/compare/versions';
+import { openToday, versionOf } from '#core/commands/open-proposal';
 import { type InputFile, network, simulate, survive } from '#core/index';
 import { type Sited, sitedFiles } from './sited';
 
@@ -49,6 +52,17 @@ describe('the place of PD’s leader', () => {
   ];
   for (const [name, files, ...expected] of places)
     it(name, () => assert.deepEqual(answersTo(files), expected));
+
+  it('follows the edit leaders, also in the written files, whatever priorities were saved before', () => {
+    const today = openToday([...sitedFiles({ sites, plan }), { ...members([0, 0, 5], 2), state: true }], {
+      language: 'en',
+    });
+    assert.ok(today.ok);
+    const edited = withEdits(today.result, ['leaders zone=z1'], 'en');
+    assert.ok(edited.ok);
+    const written = wholeCluster(today.result, versionOf(today.result, edited.result), 'en');
+    assert.deepEqual(answersTo([...written.files]), [0, 0, 'ok']);
+  });
 
   it('is not hit by the loss of a zone whose member has a lower priority', () => {
     const answer = simulate(asEdited(ruled), { fail: 'zone=z3', untilMs: 300_000 });

@@ -72,7 +72,10 @@ export function stateOf(dumps: readonly Dump[]): ReadState {
     config: contentsOf('config')?.config,
     members: (contentsOf('health') ?? contentsOf('members'))?.members,
     leader: listed?.find(({ isLeader }) => isLeader)?.name,
-    priorities: listed && new Map(listed.map(({ name, priority = 0 }) => [name, priority])),
+    // A copy for a proposal that moves the leaders has neither a leader nor priorities, and says nothing about them.
+    priorities: listed?.some(({ isLeader, priority }) => isLeader || priority)
+      ? new Map(listed.map(({ name, priority = 0 }) => [name, priority]))
+      : undefined,
     // Keep the Regions only if there is a dump of the stores, because Regions name their stores only by id.
     regions: stores && regions,
   });

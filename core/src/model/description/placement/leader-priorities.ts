@@ -11,14 +11,17 @@ import type { Cluster } from '../../../input/cluster/cluster';
 import { isWithinZone, rankOf } from '../../../input/cluster/level-names';
 import { memberOf } from '../../../input/formats/pd/match';
 import { possiblePdLeaders } from '../../network/pd-leader';
-import type { Description } from '../describe';
 import { domainOf, type Node } from '../nodes';
 import { mainRulesOf } from './main-rules';
 
 /** The files that `design` and the edit `leaders` write. The script sets the priorities that the rules imply. */
 export const leaderFileNames = { rules: 'leaders.json', script: 'leaders.sh' } as const;
 
-type Located = Pick<Description, 'nodes' | 'levels' | 'isKubernetes'>;
+interface Located {
+  readonly nodes: readonly Node[];
+  readonly levels: readonly string[];
+  readonly isKubernetes: boolean;
+}
 
 /** A `near` member takes over if those beside the leaders fail. `none` is PD's default. */
 export const leaderPriority = { besideLeaders: 5, near: 3, none: 0 } as const;
