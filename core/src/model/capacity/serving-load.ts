@@ -20,7 +20,7 @@ import { judgedDiskWorkOf } from '../disks/account/stated-disks';
 import { partLevel } from '../results/names';
 import type { Guess } from '../results/outcome';
 import type { Overload } from '../results/overload';
-import { busiestFirst, busyShare } from '../results/overload';
+import { busiestFirst, busyShare, isSameLoad } from '../results/overload';
 import { roleOf } from '../sizing/components';
 import type { Outlook, Work } from '../sizing/work';
 import { placedFleetOf } from './assumed-domains';
@@ -203,9 +203,7 @@ export function withStandings<Use extends Overload>(
     if (load === undefined) return use;
     // Another node may be the busiest at the low end.
     const ofResource = lowUses().filter((one) => one.resource === resource);
-    const low =
-      ofResource.find((one) => one.scope === scope && one.component === component)?.at ??
-      Math.max(0, ...ofResource.map(({ at }) => at));
+    const low = ofResource.find(isSameLoad(use))?.at ?? Math.max(0, ...ofResource.map(({ at }) => at));
     if (at > 1 ? low > 1 : low >= busyShare) return use;
     // The use of the CPU is linear in the cost of a query.
     const factors = load === 'other-files' ? undefined : queryFactors.unknown[load];

@@ -95,3 +95,8 @@ export function busiestFirst(load: readonly Overload[]): Overload[] {
 export function isLikelyOverload(use: Pick<Overload, 'at' | 'guess'>): boolean {
   return isProvedOverload(use) || use.guess?.isProbable === true;
 }
+
+/** Returns a test for the uses of the same resource by the same nodes. */
+export function isSameLoad({ scope, component, resource }: Overload): (other: Overload) => boolean {
+  return (other) => other.scope === scope && other.component === component && other.resource === resource;
+}
