@@ -44,7 +44,7 @@ export function realStateAppearance(cluster: ClusterReport, language: Language):
   const overloadedIds = new Set(
     size?.uses.flatMap((one) =>
       one.resource === 'cpu' && one.use > 1 && isProvedShort(one.component)
-        ? idsOfScope(one, instancesIn(picture.topology))
+        ? idsOfScope(one, picture.topology)
         : [],
     ),
   );

@@ -92,12 +92,18 @@ function workPeaks(
         .map((usage) => ({ tMs, causeOf, parts: overloadsByScope(usage) })),
     );
     const atStart = overloadsByScope(before);
+    // An application that loses all its TiDB at once moves to the others, whose peak can be below the load before.
+    const first = timeline.findLast(({ tMs }) => tMs === 0);
+    const [own, later] =
+      first && before.near && first.parts[0].within === undefined
+        ? [first, timeline.filter(({ tMs }) => tMs > 0)]
+        : [{ tMs: 0, parts: atStart, causeOf: causeReader(start, () => start.nodes) }, timeline];
     // The first of the parts is the whole component, and the last is its busiest node, machine or domain.
     const peakAt = (index: 0 | -1): LoadResult => {
       const partOf = (parts: typeof atStart) => parts.at(index) ?? parts[0];
-      const { tMs, parts, causeOf } = timeline.reduce(
+      const { tMs, parts, causeOf } = later.reduce(
         (a, b) => (isBeyond(partOf(b.parts).at, partOf(a.parts).at) ? b : a),
-        { tMs: 0, parts: atStart, causeOf: causeReader(start, () => start.nodes) },
+        own,
       );
       const { at, ...name } = partOf(parts);
       return {

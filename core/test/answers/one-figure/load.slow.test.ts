@@ -45,6 +45,15 @@ describe('the load of the TiDB that the application uses', () => {
       );
     });
 
+  it('falls to that of the other two TiDB if the application loses its own', () => {
+    const { loss, cpu } = answers({ isInOneZone: true, cpu: { tidb: 0.6, tikv: 0.2 } });
+    const tidb = cpu('zone=z1').find(({ scope }) => scope === 'tidb');
+    assert.deepEqual(
+      [tidb?.before, tidb?.peak, loss('zone=z1')?.overloaded[0]?.at].map(percent),
+      [180, 90, 90],
+    );
+  });
+
   it('names the component, and blames no loss for an overload with all nodes up', () => {
     const { headline, loss } = answers({ isInOneZone: true });
     assert.equal(headline, 'TiDB in z1 is overloaded even without a failure');

@@ -1,12 +1,13 @@
 /** Defines what a tab adds to the picture of a cluster: the states of the nodes, the fill of the disks, and buttons. */
 
-import type {
-  Picture,
-  PictureZone,
-  SiteReach,
-  TopologyInstance,
-  TopologyNode,
-  ZoneRemark,
+import {
+  instancesIn,
+  type Picture,
+  type PictureZone,
+  type SiteReach,
+  type TopologyInstance,
+  type TopologyNode,
+  type ZoneRemark,
 } from '#core/model';
 import type { FailureButtons } from '../choice';
 import type { Markup } from '../markup';
@@ -83,16 +84,29 @@ export function stateOfFill(share: number | undefined, { diskLimit }: Picture): 
   return share !== undefined && share >= (diskLimit ?? 1) ? 'low' : undefined;
 }
 
-/** Returns the nodes that a figure of the load is about: those of a role, of one kind of TiFlash, or a single one. */
+/** Returns the nodes that a figure of the load is about: those of a role or a component, perhaps in one domain, or a single one. */
 export function idsOfScope(
-  { scope, component = '' }: { readonly scope: string; readonly component?: string },
-  instances: readonly TopologyInstance[],
+  {
+    scope,
+    component,
+    within = scope,
+  }: { readonly scope: string; readonly component?: string; readonly within?: string },
+  topology: TopologyNode,
 ): string[] {
-  const isOfRole = ({ role, tiflashMode }: TopologyInstance) =>
-    tiflashMode
-      ? component === `${role}-${tiflashMode}` && [role, component].includes(scope)
-      : role === scope;
-  return instances.flatMap((one) => (one.id === scope || isOfRole(one) ? one.id : []));
+  const domainsIn = (node: TopologyNode): TopologyNode[] =>
+    node.kind === 'label' && node.domains.some((path) => path.toLowerCase() === within.toLowerCase())
+      ? [node]
+      : node.children.flatMap(domainsIn);
+  const domains = domainsIn(topology);
+  const isMeant = ({ id, role, tiflashMode }: TopologyInstance) => {
+    const own = tiflashMode ? `${role}-${tiflashMode}` : role;
+    return (
+      id === scope || (own === (component ?? scope) && (domains.length > 0 || [role, own].includes(scope)))
+    );
+  };
+  return (domains.length > 0 ? domains : [topology])
+    .flatMap(instancesIn)
+    .flatMap((one) => (isMeant(one) ? one.id : []));
 }
 
 export function isStore({ role }: TopologyInstance): boolean {

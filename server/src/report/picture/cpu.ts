@@ -1,6 +1,6 @@
 /** Reads the load of the nodes at a moment of a simulation. */
 
-import { idsIn, instancesIn, isLikelyOverload, type Picture, type SimulateResult } from '#core/model';
+import { idsIn, isLikelyOverload, type Picture, type SimulateResult } from '#core/model';
 import { idsOfScope } from './appearance';
 
 type Load = SimulateResult['load'][number];
@@ -24,10 +24,11 @@ function useAt(
   return away === 0 ? load.before : undefined;
 }
 
-/** Returns the used share of TiDB's CPU at a time, if it is known. */
+/** Returns the used share of TiDB's CPU at a time, if it is known and the same for all servers. */
 export function tidbCpuAt(result: SimulateResult, picture: Picture, tMs: number): number | undefined {
   const cpu = result.load.find(({ scope, resource }) => scope === 'tidb' && resource === 'cpu');
-  return cpu && useAt(cpu, idsOfScope(cpu, instancesIn(picture.topology)), result, tMs);
+  if (cpu === undefined || cpu.within !== undefined || cpu.peak < cpu.before) return undefined;
+  return useAt(cpu, idsOfScope(cpu, picture.topology), result, tMs);
 }
 
 /** Returns the nodes that lack a resource at a time. Disk space has its own bar. */
@@ -35,7 +36,7 @@ export function overloadedIdsAt(result: SimulateResult, picture: Picture, tMs: n
   return new Set(
     result.load.flatMap((load) => {
       if (load.resource === 'disk-space' || !isLikelyOverload({ ...load, at: load.peak })) return [];
-      const ids = idsOfScope(load, instancesIn(picture.topology));
+      const ids = idsOfScope(load, picture.topology);
       return (useAt(load, ids, result, tMs) ?? 0) > 1 ? ids : [];
     }),
   );

@@ -10,11 +10,12 @@ import type { Work } from '../../sizing/work';
 import { diskPoolOf, type Process } from '../fleet';
 import type { Share, Situation } from '../shares';
 
-/** TiKV's data in bytes: `amount` for all copies, and `perNode` that each store has besides. */
+/** A load. For the disks, `amount` is the bytes of all copies, and `today` the same on the day of the figures. */
 interface StoredData {
   readonly work: Work;
   readonly amount: number;
   readonly perNode: number;
+  readonly today?: number | undefined;
 }
 
 /** A TiKV store on each of `count` equal machines. `space` is the bytes up to PD's limit, or infinite if unknown. */
@@ -31,8 +32,16 @@ const roundingError = 1e-9;
  * Returns the situation with no more replicas on a store than fit below `low-space-ratio`. PD adds none to a fuller store,
  * and takes none away for a repair. Source: tikv/pd pkg/schedule/filter, StorageThresholdFilter.
  */
-export function withinRoom(situation: Situation, { work, amount, perNode }: StoredData): Situation {
-  if (situation[0]?.repair === undefined || !(amount > 0)) return situation;
+export function withinRoom(
+  situation: Situation,
+  loads: readonly StoredData[],
+  when: 'today' | 'later',
+): Situation {
+  if (situation[0]?.repair === undefined) return situation;
+  const data = loads.find(({ work }) => work.component === 'tikv' && work.resource === 'disk-space');
+  if (data === undefined || !(data.amount > 0)) return situation;
+  const { work, perNode, today = data.amount } = data;
+  const amount = when === 'today' ? Math.min(today, data.amount) : data.amount;
   // A guessed disk proves nothing, so it may have any room.
   const typicalBytes = work.isStatedFill ? work.typicalCapacity : undefined;
   const stores = cached(storesCache(situation), typicalBytes, () => storesOf(situation, typicalBytes));
@@ -43,10 +52,10 @@ export function withinRoom(situation: Situation, { work, amount, perNode }: Stor
   if (recent.size > maxRecentResults) recent.clear();
   return cached(recent, `${amount} ${perNode}`, () => {
     // What does not fit goes to the stores that a crowded placement gives more. Under `isolation-level` there are none.
-    const limited = (when: 'whenEmpty' | 'whenFull') =>
+    const limited = (key: 'whenEmpty' | 'whenFull') =>
       withSurplusMoved(stores, (store) => {
-        const most = Math.max(roomOf(store), store.before()?.[when] ?? 0);
-        return { wanted: store.share[when], most, takesUpTo: Math.min(most, store.share.room) };
+        const most = Math.max(roomOf(store), store.before()?.[key] ?? 0);
+        return { wanted: store.share[key], most, takesUpTo: Math.min(most, store.share.room) };
       });
     const [whenEmpty, whenFull] = [limited('whenEmpty'), limited('whenFull')];
     const leaders = withSurplusMoved(stores, ({ share }, index) => {

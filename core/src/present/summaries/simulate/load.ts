@@ -103,7 +103,7 @@ export function loadFigure(result: SimulateResult): Figure | undefined {
   // A headline may have the share of a busy resource, with its decimal.
   const print = (value: number) => printShare(value, status ? 'usual' : 'rough');
   const args = { share: print(peak), before: print(before) };
-  const rises = args.share.text !== args.before.text;
+  const rises = peak > before && args.share.text !== args.before.text;
   const steady = isDisk ? message(messages.staysFull, args) : args.share;
   const name = loadName(busiest);
   const ofResource = typeof name === 'string' ? messages.resource : messages.resourceIn;
@@ -112,6 +112,7 @@ export function loadFigure(result: SimulateResult): Figure | undefined {
     resource: message(resourceNames[resource]),
   });
   const [value, earlier] = [printShare(peak, 'rough'), printShare(before, 'rough')];
+  const change = value.text === earlier.text ? messages.asBefore : messages.upFrom;
   return {
     id: 'figure-load',
     topic: 'load',
@@ -126,7 +127,7 @@ export function loadFigure(result: SimulateResult): Figure | undefined {
       label,
       value,
       suffix: isDisk ? message(messages.full) : undefined,
-      note: message(value.text === earlier.text ? messages.asBefore : messages.upFrom, { before: earlier }),
+      note: peak < before ? undefined : message(change, { before: earlier }),
       status,
     },
   };
