@@ -6,7 +6,7 @@ import type { Rule } from '../../engines/placement/model/rule';
 import { centreOf } from './centres';
 import { dividesStores, type Places } from './cuts';
 import type { Network } from './network';
-import { leaderSitesOf, type RegionPlace, type Slot, withLeaders } from './region-places';
+import { leaderSitesOf, type RegionPlace, type Slot, withLeadersOfSets } from './region-places';
 import type { ReplicaSet } from './replica-sets';
 import { type Site, sharesBySite } from './sites';
 
@@ -69,7 +69,7 @@ export function regionsOfClass(network: Network, places: Places, placed: PlacedC
   );
   const gone = places.all.slice(0, 1).flatMap((site) => slotsAt(site).filter(({ isDown }) => isDown));
   const sets = placed.kindsBy((id = '', isVoter) => (slotsByStore.get(id) ?? gone)[Number(isVoter)]);
-  return withLeaders(
+  return withLeadersOfSets(
     sets.map(({ places: held, share }) => ({ places: held.filter((slot) => slot !== undefined), share })),
     sharesBySite(leaders.map(({ site, share }) => [standInFor(site), share])),
   );

@@ -106,7 +106,7 @@ function leadersOf({ rules, stores, holdings }: ReturnType<typeof meanSharesOf>)
 }
 
 /** Returns the Regions of these sets that have a majority, with their leaders in the shares of `leading`. */
-export function withLeaders(
+function withLeaders(
   sets: readonly ReplicaSet<Slot>[],
   leading: readonly SiteShare[],
   mayLeadElsewhere = true,
@@ -122,15 +122,34 @@ export function withLeaders(
     ? []
     : sets
         .filter((set) => !set.places.some((slot) => canLeadAt(slot, leading)))
-        .flatMap((set) =>
-          scaled(
-            [...new Set(set.places.map(({ site }) => site))].flatMap((site) => ledFrom(site, set)),
-            set.share,
-          ),
-        );
+        .flatMap((set) => scaled(ledFromAnywhere(set), set.share));
   if (elsewhere.length === 0) return scaled(places, 1);
   const ledAsWanted = sets.filter((set) => leading.some(({ site }) => ledFrom(site, set).length > 0));
   return scaled([...scaled(places, sum(ledAsWanted.map(({ share }) => share))), ...elsewhere], 1);
+}
+
+/**
+ * Works like `withLeaders` for sets whose shares are known, and keeps those. A site's part of the leaders is divided
+ * among its voters, and each Region chooses by those weights.
+ */
+export function withLeadersOfSets(
+  sets: readonly ReplicaSet<Slot>[],
+  leading: readonly SiteShare[],
+): RegionPlace[] {
+  const weights = leading.map(({ site, share }) => ({
+    site,
+    weight: share / sum(sets.flatMap((set) => ledFrom(site, set)).map((region) => region.share)),
+  }));
+  return sets.flatMap((set) => {
+    const wanted = weights.flatMap(({ site, weight }) =>
+      ledFrom(site, set).map((region) => ({ ...region, share: region.share * weight })),
+    );
+    return scaled(wanted.length > 0 ? wanted : ledFromAnywhere(set), set.share);
+  });
+}
+
+function ledFromAnywhere(set: ReplicaSet<Slot>): RegionPlace[] {
+  return [...new Set(set.places.map(({ site }) => site))].flatMap((site) => ledFrom(site, set));
 }
 
 function canLeadAt({ site, isVoter, isDown }: Slot, leading: readonly { readonly site: Site }[]): boolean {

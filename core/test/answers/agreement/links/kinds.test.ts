@@ -93,6 +93,67 @@ describe('the data behind the cut link z1:z3', () => {
     }).timeout(0);
 });
 
+describe('the saved Regions behind the cut link z1:z3, with forwarding', () => {
+  // The stores 1 and 2 are in z1, 3 and 4 in z2, and 5 and 6 in z3.
+  const dumpsOf = (regions: readonly (readonly number[])[]): InputFile[] => {
+    const stores = [1, 2, 3, 4, 5, 6].map((id) => {
+      const zone = Math.ceil(id / 2);
+      const host = `10.0.${zone}.${12 - (id % 2)}`;
+      const labels = [
+        { key: 'zone', value: `z${zone}` },
+        { key: 'host', value: `h${host}` },
+      ];
+      const count = regions.filter((ids) => ids.includes(id)).length;
+      const status = { capacity: '1TiB', available: '600GiB', used_size: '400GiB', region_count: count };
+      return { store: { id, address: `${host}:20160`, labels, state_name: 'Up' }, status };
+    });
+    const keyOf = (at: number) => (at % regions.length === 0 ? '' : `7${at}`);
+    const listed = regions.map((ids, at) => {
+      const peers = ids.map((store_id) => ({ id: 100 + at * 10 + store_id, store_id }));
+      return { id: 50 + at, start_key: keyOf(at), end_key: keyOf(at + 1), peers, leader: peers[0] };
+    });
+    return [
+      { path: 'state/stores.json', state: true, text: JSON.stringify({ count: stores.length, stores }) },
+      {
+        path: 'state/regions.json',
+        state: true,
+        text: JSON.stringify({ count: listed.length, regions: listed }),
+      },
+    ];
+  };
+  const rows = [
+    [
+      'ok',
+      [
+        [1, 3, 5],
+        [2, 4, 6],
+      ],
+    ],
+    [
+      'failed',
+      [
+        [1, 3, 5],
+        [2, 4, 6],
+        [3, 1, 5],
+        [5, 6, 2],
+      ],
+    ],
+  ] as const;
+  for (const [status, regions] of rows)
+    it(`give ${status} for ${JSON.stringify(regions)}`, () => {
+      const files = [...filesWith({ forwards: true }), ...dumpsOf(regions)];
+      const survived = survive(files, { ...options, require: 'link' });
+      const run = simulate(files, { ...options, fail: 'link=z1:z3', seed: 1, untilMs: 120_000 });
+      assert.ok(survived.ok && run.ok);
+      const link = survived.result.links.find(({ between }) => between === 'z1:z3');
+      assert.deepEqual([link?.status, link?.failing], [status, run.result.cut?.failing]);
+      assert.ok(
+        Math.abs((link?.failing.low ?? 1) - (status === 'ok' ? 0 : 1 / 4)) < 0.01,
+        JSON.stringify(link),
+      );
+    });
+});
+
 describe('TiFlash behind a cut link, with forwarding', () => {
   const rows = [
     ['the TiDB reaches none', [3, 3], 'z1:z3', 'warning'],
