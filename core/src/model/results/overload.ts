@@ -5,8 +5,7 @@ import { type Message, message, tr, type Wording } from '../../base/messages/mes
 import { printShare } from '../../base/units/print';
 import { partLevel, partName } from './names';
 import type { Guess } from './outcome';
-import { type Resource, resourceNames } from './resource';
-import type { Component } from './size-result';
+import { type Component, type Resource, resourceNames } from './resource';
 
 /** The nodes that a load is about. */
 export interface LoadScope {
