@@ -88,7 +88,7 @@ function trafficOf({ workload, formulas }: Plan, idle?: number): Interval {
   const topology = {
     server_configs: { pd: { 'replication.location-labels': ['zone'] } },
     pd_servers: servers(),
-    tidb_servers: servers(),
+    tidb_servers: zones.map((zone) => ({ host: hostOf(zone), config: { labels: { zone } } })),
     tikv_servers: zones.map((zone) => ({ host: hostOf(zone), config: { 'server.labels': { zone } } })),
   };
   const idleTraffic = idle === undefined ? undefined : `${idle} B/s`;
