@@ -177,6 +177,7 @@ function keysWithoutTarget({ plan, hasRole, hasS3, hasLevel, distanceLabels }: F
   for (const level of ['zone', 'region'] as const)
     addIf(!hasLevel(level) && !distanceLabels[level], 'network', level, reasons.level);
   for (const [key] of tiflashMeasures) addIf(!hasRole('tiflash'), 'observed', key, reasons.noTiflash);
+  addIf(!hasRole('tiflash'), 'observed', 'tiflashUsed', reasons.noTiflash);
   addIf(!hasRole('tiflash'), 'workload', 'analytics', reasons.noTiflash);
   const hasTiflashLoad = hasTiflashQueries(plan);
   addIf(

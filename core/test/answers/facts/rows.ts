@@ -112,7 +112,7 @@ const observed: Rows = {
   regions: { to: 400_000, up: ['size.figure:regions.count', 'size.trouble', 'check.findings', ...copying] },
   storeUsed: { to: '1.9 TB', up: ['size.nodes:tikv', ...overload] },
   otherFiles: { to: '1.5 TB', beside: { 'observed.storeUsed': '400 GB' }, up: ['size.nodes:tikv', ...overload] },
-  tiflashUsed: { from: '100 GB', to: '50 TB', beside: inTiflash, up: ['size.nodes:tiflash', 'simulate.tiflashRepair'] },
+  tiflashUsed: { from: '100 GB', to: '50 TB', beside: inTiflash, up: ['size.nodes:tiflash'] },
   ingest: { to: '500 MB/s', up: ['size.figure:tikv.diskTraffic', 'simulate.written'] },
   qps: { to: 1000, beside: { 'observed.tikvCpu': '20 %' }, up: ['size.nodes:tikv', ...overload] },
   cacheHitRate: { from: '99 %', to: '1 %', up: ['size.figure:tikv.diskTraffic'] },

@@ -198,7 +198,6 @@ export const observedKeySpecs: readonly KeySpec[] = [
       'The disk space that all TiFlash nodes use together. It replaces the estimate from the tables, which still give the number of replicas. It does not count in disaggregated mode.',
     ),
     example: '360 GiB',
-    needs: ['workload.tables[].tiflash'],
   },
   {
     path: 'observed.ingest',
