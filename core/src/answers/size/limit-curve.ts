@@ -140,7 +140,7 @@ function repairShareOf(cluster: Description, id: string): number {
 function withUsages(counter: Counter, counts = counter.search.today): Counter & JudgedComponent {
   return {
     ...counter,
-    usages: (demand, outlook, way) => counter.search.usages(counts, demand, outlook, way),
+    usages: (...question) => counter.search.usages(counts, ...question),
   };
 }
 

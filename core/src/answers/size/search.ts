@@ -20,6 +20,7 @@ import {
   type Shortfall,
   tooFewOf,
 } from '../../model/capacity/judge';
+import type { usagesBeyond } from '../../model/capacity/usage';
 import { fillsUnknownDisks, withoutGuessedDisks } from '../../model/disks/account/stated-disks';
 import type { Component } from '../../model/results/size-result';
 import { type Demand, knowsLoad } from '../../model/sizing/demand';
@@ -97,8 +98,14 @@ export class Search {
   }
 
   /** Returns the usages of a fleet with these counts, limited to these components. */
-  usages(counts: Counts, demand: Demand, outlook: Outlook, way?: RepairWay): Shortfall[] {
-    return judgedUsages(this.fleetWith(counts), this.ownPartOf(demand), outlook, undefined, way).filter(
+  usages(
+    counts: Counts,
+    demand: Demand,
+    outlook: Outlook,
+    way?: RepairWay,
+    usagesIn?: typeof usagesBeyond,
+  ): Shortfall[] {
+    return judgedUsages(this.fleetWith(counts), this.ownPartOf(demand), outlook, usagesIn, way).filter(
       this.isOwnComponent,
     );
   }

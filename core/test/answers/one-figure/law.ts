@@ -1,6 +1,7 @@
 /** The law of one figure for one fact: it collects what each command says on a topic, and lists the differences. */
 
 import { check, compare, type Outcome, simulate, size, survive } from '#core/index';
+import type { Purchase } from '#core/model/results/remedy';
 import type { FailureResult, SimulateResult, SurviveResult } from '#core/model/results/results';
 import { diskFill } from '#core/model/results/simulation/disk-fill';
 import type { SizeResult } from '#core/model/results/size-result';
@@ -60,16 +61,26 @@ function fullestDisk({ stores, failed }: SimulateResult, moment: 'before' | 'aft
 }
 
 /** The load of each component and the fullest disk, with all nodes up. */
-function todaysUses({ uses }: SizeResult, run: SimulateResult): Topic[] {
+function todaysUses({ uses, profile }: SizeResult, run: SimulateResult): Topic[] {
   return uses.flatMap(({ component, scope, resource, use }): Topic[] => {
     if (resource === 'cpu') {
-      const simulated = run.load.find((one) => one.resource === 'cpu' && one.scope === scope)?.before;
+      const simulated = run.load.find(
+        (one) => one.resource === 'cpu' && one.scope === scope && (one.component ?? component) === component,
+      )?.before;
       return [
         { topic: `CPU of ${scope}`, said: { size: use, simulate: simulated }, tolerance: shareTolerance },
       ];
     }
     // A simulation fills no disk beyond its size, and assumes an amount of data where none is known.
-    if (resource !== 'disk-space' || component !== 'tikv' || use > 1 || !run.lowSpaceRatio) return [];
+    // The textbook's formulas give the space to provide, and not what is on a disk.
+    if (
+      profile === 'textbook' ||
+      resource !== 'disk-space' ||
+      component !== 'tikv' ||
+      use > 1 ||
+      !run.lowSpaceRatio
+    )
+      return [];
     const said = { size: use, simulate: fullestDisk(run, 'before') };
     return [{ topic: 'the fullest disk', said, tolerance: shareTolerance }];
   });
@@ -80,11 +91,16 @@ function afterLoss(loss: FailureResult, run: SimulateResult, { classes }: Surviv
   const name = loss.domains.join();
   const loads = loss.overloaded
     .filter(({ resource }) => resource === 'cpu')
-    .map(({ scope, at }) => ({
+    .map(({ scope, at, component }) => ({
       topic: `CPU of ${scope} without ${name}`,
       said: {
         survive: at,
-        simulate: run.load.find((one) => one.scope === scope && one.resource === 'cpu')?.peak,
+        simulate: run.load.find(
+          (one) =>
+            one.scope === scope &&
+            one.resource === 'cpu' &&
+            (one.component ?? component) === (component ?? one.component),
+        )?.peak,
       },
       tolerance: shareTolerance,
     }));
@@ -140,7 +156,7 @@ function orders(
         said: {
           needs: count.mid - present,
           changes: typeof changed === 'number' ? changed - present : undefined,
-          purchases: purchases.reduce((sum, one) => sum + one.count, 0),
+          purchases: mostAtOnce(purchases),
           check: fixed ? Number(fixed[1]) : undefined,
         },
       },
@@ -148,7 +164,9 @@ function orders(
         topic: `the first cause for ${component}`,
         said: {
           needs: because === 'failures' ? undefined : (shortage?.resource ?? because),
-          purchases: purchases[0]?.resource ?? undefined,
+          purchases: purchases[0]?.resource,
+          curve:
+            sized.curve?.component === component && because !== 'failures' ? sized.curve.resource : undefined,
           compare: compared?.shortage?.component === component ? compared.shortage.resource : undefined,
         },
       },
@@ -161,7 +179,16 @@ function orders(
   return [date, ...ofComponents];
 }
 
-/** Returns the losses that are milder than a part of them. A repair may explain that: the whole is not rebuilt. */
+/** Returns the most new nodes that run on one day. Those that are given back may be bought again. */
+function mostAtOnce(purchases: readonly Purchase[]): number {
+  const runningOn = (day: string) =>
+    purchases
+      .filter(({ neededBy, until }) => (neededBy ?? '') <= day && (until === null || until > day))
+      .reduce((sum, { count }) => sum + count, 0);
+  return Math.max(0, ...purchases.map(({ neededBy }) => runningOn(neededBy ?? '')));
+}
+
+/** Returns the losses that are milder than a part of them. The answer may explain that, as by a repair of the part. */
 function milderWholes(losses: readonly FailureResult[]): string[] {
   return losses.flatMap((part) => {
     const [path = ''] = part.domains;
@@ -172,7 +199,7 @@ function milderWholes(losses: readonly FailureResult[]): string[] {
         : []),
       ...part.breaches.flatMap(({ what, status, reason }) => {
         const isMilder = whole.breaches.every((other) => isWorse(status, other.status));
-        const isExplained = what === 'repair' || /rebuil|repair/i.test(reason);
+        const isExplained = what === 'repair' || /rebuil|repair|all nodes up|application uses/i.test(reason);
         return isMilder && status !== 'unknown' && !isExplained
           ? `losing ${whole.domains} is milder than losing ${path}, where ${reason}`
           : [];

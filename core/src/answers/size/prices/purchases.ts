@@ -135,9 +135,17 @@ export function purchasesOf(
       : { ...first, resource: own?.resource ?? cures[0] };
   };
   const dated = (delivery: Delivery) => {
-    const { component, month, daysLeft, daysToOrder, event = null, resource } = delivery;
+    const { component, month, daysLeft, daysToOrder, event, resource } = delivery;
     const dates = { date: dateAfter(today, month), ...datesOf(delivery, today) };
-    return { component, month, daysLeft, daysToOrder, ...dates, ...resourceField(resource), event };
+    return {
+      component,
+      month,
+      daysLeft,
+      daysToOrder,
+      ...dates,
+      ...resourceField(resource),
+      ...(event !== undefined && { event }),
+    };
   };
   const oldResources = new Map(proposal.today.cluster.instances.map(({ id, resources }) => [id, resources]));
   const wanted = new Map(subject.cluster.instances.map((node) => [node.id, node]));

@@ -4,6 +4,7 @@
  */
 
 import { fewest } from '../../../base/collections/fewest';
+import { monthDays } from '../../../base/units/day';
 import { isMachineLevel } from '../../../input/cluster/level-names';
 import type { RepairWay } from '../../../input/formats/plan/plan';
 import type { Component } from '../../results/resource';
@@ -13,6 +14,7 @@ import { changesOverTime } from '../../sizing/forecast/forecast';
 import type { Outlook } from '../../sizing/work';
 import { needsNodes, type Shortfall } from '../judge';
 import { repairWayOf } from '../losses/repair-way';
+import { usagesBeyond } from '../usage';
 
 /** How many months ahead to search for a limit. */
 export const maxLimitSearchMonths = 96;
@@ -22,9 +24,14 @@ export interface JudgedComponent {
   readonly component: Component;
   /**
    * Returns the use of each resource, with all nodes up and after each failure. Despite the type's name, the list
-   * includes uses below their limits. It may also include other components.
+   * includes uses below their limits, unless `usagesIn` leaves them out. It may also include other components.
    */
-  readonly usages: (demand: Demand, outlook: Outlook, way?: RepairWay) => readonly Shortfall[];
+  readonly usages: (
+    demand: Demand,
+    outlook: Outlook,
+    way?: RepairWay,
+    usagesIn?: typeof usagesBeyond,
+  ) => readonly Shortfall[];
 }
 
 export interface FirstReachedLimit<One extends JudgedComponent = JudgedComponent> {
@@ -49,9 +56,15 @@ export function firstReachedLimitOf<One extends JudgedComponent>(
   return limits
     .filter(({ month }) => (month ?? Number.POSITIVE_INFINITY) === firstMonth)
     .map(({ judged, usage, month }) => {
-      const isShort = (time: number) => ownUsages(judged, demand, time).some(needsNodes);
-      const daysLeft = month === null ? null : daysLeftUntil(isShort, month, demand.forecast);
-      return { judged, usage, month, daysLeft };
+      if (month === null) return { judged, usage, month, daysLeft: null };
+      const scarceAt = (time: number) => shortages(judged, demand, time).map(({ resource }) => resource);
+      const daysLeft = daysLeftUntil((time) => scarceAt(time).length > 0, month, demand.forecast);
+      // Of two resources that run short within one month, the earlier one decides, as it does for a purchase.
+      const first = scarceAt((daysLeft + 1) / monthDays);
+      const earlier = first.includes(usage.resource)
+        ? undefined
+        : closestToLimit(shortages(judged, demand, month).filter(({ resource }) => first.includes(resource)));
+      return { judged, usage: earlier ?? usage, month, daysLeft };
     })
     .sort(
       (a, b) => (a.daysLeft ?? 0) - (b.daysLeft ?? 0) || ratioToLimit(b.usage) - ratioToLimit(a.usage),
@@ -127,17 +140,16 @@ function firstLimitOf<One extends JudgedComponent>(
   judged: One,
   demand: Demand,
 ): Omit<FirstReachedLimit<One>, 'daysLeft'> | undefined {
-  const usagesIn = (month: number) => ownUsages(judged, demand, month);
   const month =
     fewest(
-      (candidateMonth) => usagesIn(candidateMonth).some(needsNodes),
+      (candidateMonth) => shortages(judged, demand, candidateMonth).length > 0,
       0,
       hasGrowth(demand) ? maxLimitSearchMonths : 0,
     ) ?? null;
   // Memory and guessed capacities count only once their limits are exceeded. Memory always looks nearly full because of
   // the caches, and being close to a guessed limit means nothing.
   const usage = closestToLimit(
-    usagesIn(month ?? 0).filter(
+    ownUsages(judged, demand, month ?? 0).filter(
       (candidate) => needsNodes(candidate) || (candidate.resource !== 'memory' && !candidate.isAssumed),
     ),
   );
@@ -146,6 +158,13 @@ function firstLimitOf<One extends JudgedComponent>(
 
 function ownUsages({ component, usages }: JudgedComponent, demand: Demand, month: number): Shortfall[] {
   return usages(demand, { month, end: 'mid' }).filter((usage) => usage.component === component);
+}
+
+/** Returns the usages that more nodes must lower. This is far cheaper than `ownUsages`, so the searches ask it. */
+function shortages({ component, usages }: JudgedComponent, demand: Demand, month: number): Shortfall[] {
+  return usages(demand, { month, end: 'mid' }, undefined, usagesBeyond).filter(
+    (usage) => usage.component === component && needsNodes(usage),
+  );
 }
 
 /** Returns the usage that is highest relative to its limit. On a tie, the first wins. */
