@@ -43,8 +43,8 @@ export const growthLimit = remembered(({ script }: Ending): Unrendered<DecidingL
   // `isPlanned` means that the plan's writes and growth continue throughout the simulation.
   const isOnlyGrowth = writing?.isPlanned && steps.length === 0 && demand.subject.plan?.workload.growth;
   if (!isOnlyGrowth || hasUnknownDisks(demand)) return undefined;
-  const usages: JudgedComponent['usages'] = (grownDemand, outlook, way) =>
-    judgedUsages(placedFleetOf(start), grownDemand, outlook, undefined, way);
+  const usages: JudgedComponent['usages'] = (grownDemand, outlook, way, usagesIn) =>
+    judgedUsages(placedFleetOf(start), grownDemand, outlook, usagesIn, way);
   // The keys of `leastNodes` are the cluster's components.
   const deciding = firstReachedLimitOf(
     [...leastNodes(demand.subject).keys()].map((component) => ({ component, usages })),

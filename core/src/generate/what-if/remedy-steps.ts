@@ -61,7 +61,7 @@ const titles = {
 
 const drawbacks = {
   stores: tr('PD moves about {share} of the data.'),
-  storesAt: tr('Put {places}. PD moves about {share} of the data.'),
+  storesAt: tr('Of the new stores, put {places}. PD moves about {share} of the data.'),
   storesLabelled: tr('Give the new TiKV the label {label}. PD moves about {share} of the data.'),
   disk: tr('A larger store takes longer to repair.'),
   restart: tr('Each {name} must restart.'),

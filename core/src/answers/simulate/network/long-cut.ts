@@ -17,9 +17,9 @@ import type { Ending } from '../ending';
 
 const messages = {
   starts: tr(
-    'After {time}, PD takes the stores that cannot report to its leader to be down. For the Regions led from its own end of the cut, it starts to rebuild their replicas on any store that may take them.',
+    'After {time}, PD marks the stores beyond the cut as Down, and starts to rebuild their replicas where the rules allow.',
   ),
-  prevent: tr('TiKV’s pd.enable-forwarding prevents that.'),
+  prevent: tr('To prevent that, turn on TiKV’s pd.enable-forwarding.'),
   heard: tr(
     'Every store still reports to PD’s leader. A replica that the cut separates from its leader catches up when the link is back.',
   ),
