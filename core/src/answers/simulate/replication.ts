@@ -8,7 +8,6 @@ import { type Message, message, type Template, tr } from '../../base/messages/me
 import type { Unrendered } from '../../base/messages/rendered';
 import { printDuration, printShare } from '../../base/units/print';
 import type { DrAutoSyncResult, DrMoment } from '../../model/results/simulation/replication-result';
-import { asyncPauseOf } from '../../simulator/simulation/client';
 import type { Exposure } from '../../simulator/simulation/replication';
 import type { Ending } from './ending';
 
@@ -84,18 +83,8 @@ export function replicationEvents(ending: Ending): { readonly tMs: number; reado
 
 /** Warns that DR auto-sync changes to `async`, unless the primary site is lost, which says more. */
 export function asyncMessage(ending: Ending): Message | undefined {
-  const { periods, replication } = ending.stage;
-  if (replication === undefined || primaryLossOf(ending)) return undefined;
-  const pauseMs = asyncPauseOf(ending.script.start).mid;
-  // The simulated PD hears every store that runs, so the judge of the cut says when the real one does not.
-  const isMissed = periods.some(
-    ({ reach, tMs }) =>
-      reach?.pausedCommits() &&
-      periods.every((later) => later.tMs <= tMs || later.tMs >= tMs + pauseMs || later.reach),
-  );
-  return isMissed || replication.states.slice(1).some(({ state }) => state === 'async')
-    ? message(messages.async)
-    : undefined;
+  const isAsync = ending.stage.replication?.states.slice(1).some(({ state }) => state === 'async');
+  return isAsync && !primaryLossOf(ending) ? message(messages.async) : undefined;
 }
 
 /** Returns the sentences on DR auto-sync: how long writes waited, and the state in which the simulation ends. */

@@ -14,6 +14,7 @@ import {
 import { stepDrAutoSync } from '../../engines/placement/dr-auto-sync/step';
 import { isLearner, type Region } from '../../engines/placement/model/region';
 import { labelValue } from '../../engines/placement/store/label';
+import type { Reach } from '../../model/network/reach';
 import type { Absences } from '../writes/catch-up';
 import type { Process } from './event-queue';
 import type { Ledger } from './ledger';
@@ -32,7 +33,7 @@ export interface Exposure {
 /** The part of `Stage` that DR auto-sync needs. */
 interface StagePart {
   /** In each period, `unsynced` measures the writes that wait for the other site. */
-  readonly periods: readonly { readonly unsynced: number }[];
+  readonly periods: readonly { readonly unsynced: number; readonly reach: Reach | undefined }[];
   readonly ledger: Ledger;
   readonly nowMs: number;
   update(): void;
@@ -64,6 +65,8 @@ export class Replication {
   /** The time from which PD's leader checks the state. It is infinite while PD has no majority. */
   private checksFromMs = 0;
   private wasPrimaryUp: boolean;
+  /** The time since which a cut link keeps the heartbeats of the DR site from PD's leader, although its stores run. */
+  private unheardSinceMs = never;
 
   constructor(
     private readonly pd: Pd,
@@ -102,6 +105,8 @@ export class Replication {
       (this.pd.patrol.isIdle || stage.nowMs >= lastRecount.atMs + recountMs);
     for (;;) {
       const before = this.storesStatus.state;
+      const isUnheard = (periods.at(-1)?.reach?.pausedCommits() ?? 0) > 0;
+      this.unheardSinceMs = isUnheard ? Math.min(this.unheardSinceMs, stage.nowMs) : never;
       this.checkState();
       const isRecountDue = needsRecount();
       if (isRecountDue) lastRecount = { copies: ledger.repairs.length, atMs: stage.nowMs };
@@ -144,6 +149,7 @@ export class Replication {
     // `world.nowMs` advances, but the `nowMs` that the state machine gets is fixed. So the start of `async` is
     // expressed as that fixed time minus the time since the switch.
     const asyncStartMs = status.asyncStartMs === null ? null : nowMs - (world.nowMs - this.asyncSinceMs);
+    const unheardMs = world.nowMs - this.unheardSinceMs;
     return stepDrAutoSync(
       { ...status, asyncStartMs },
       {
@@ -152,7 +158,12 @@ export class Replication {
         nowMs,
         // Set each store's Region count to its number of simulated peers. Older versions of PD compare that count
         // with the store's learner count, which includes only simulated peers.
-        stores: stores.map((store, storeIndex) => ({ ...store, regionCount: world.peersOn(storeIndex) })),
+        stores: stores.map((store, storeIndex) => ({
+          ...store,
+          regionCount: world.peersOn(storeIndex),
+          ...(unheardMs > world.silentMs(store.id) &&
+            this.isInDr(store.id) && { lastHeartbeatMs: nowMs - unheardMs }),
+        })),
         rules: cluster.rules?.rules ?? [],
         confirmed: new Map(stores.flatMap(({ id }) => (world.isUp(id) ? [[id, storesStatus] as const] : []))),
         areRegionsInSync: status.state === 'sync_recover' && this.areRegionsInSync(),
@@ -204,6 +215,7 @@ export class Replication {
     const { state, stateId } = this.status;
     const times = [
       this.checksFromMs,
+      this.unheardSinceMs + waitStoreTimeoutMs,
       ...cluster.stores.flatMap(({ store: { id } }) =>
         world.isUp(id) ? [] : world.nowMs - world.silentMs(id) + waitStoreTimeoutMs,
       ),

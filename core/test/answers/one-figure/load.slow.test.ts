@@ -54,6 +54,29 @@ describe('the load of the TiDB that the application uses', () => {
     );
   });
 
+  // Two of the four TiDB are in z1. They do all the work, and one does it after the loss of the other.
+  for (const measured of [22, 30])
+    it(`is four times the measured ${measured} % if one of two is lost, and names the application`, () => {
+      const files = rackedFiles({ ...base, isInOneZone: true, cpu: { tidb: measured / 100, tikv: 0.2 } }).map(
+        (file) => ({
+          ...file,
+          text: file.text
+            .replace('tidb_servers:\n', '$&  - { host: 10.0.1.3, config: { labels: { zone: z1 } } }\n')
+            .replace('hosts:\n', '$&  10.0.1.3: { labels: { zone: z1, rack: t1 } }\n'),
+        }),
+      );
+      const survived = survive(files, { today, all: true });
+      assert.ok(survived.ok);
+      const reasons = survived.result.levels
+        .flatMap(({ failures }) => failures)
+        .filter(({ domains }) => domains.length === 1)
+        .flatMap(({ breaches }) => breaches.flatMap(({ reason }) => (/^TiDB/.test(reason) ? reason : [])));
+      assert.deepEqual(
+        [...new Set(reasons)],
+        [`TiDB in z1 needs ${4 * measured} % of its CPU, because the application uses no other`],
+      );
+    });
+
   it('names the component, and blames no loss for an overload with all nodes up', () => {
     const { headline, loss } = answers({ isInOneZone: true });
     assert.equal(headline, 'TiDB in z1 is overloaded even without a failure');

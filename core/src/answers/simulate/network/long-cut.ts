@@ -20,15 +20,20 @@ const messages = {
     'After {time}, PD marks the stores beyond the cut as Down, and starts to rebuild their replicas where the rules allow.',
   ),
   prevent: tr('To prevent that, turn on TiKV’s pd.enable-forwarding.'),
+  noTarget: tr(
+    'After {time}, PD marks the stores beyond the cut as Down, but finds no other store for their replicas. Those catch up when the link is back.',
+  ),
   heard: tr(
     'Every store still reports to PD’s leader. A replica that the cut separates from its leader catches up when the link is back.',
   ),
 };
 
 /** Returns what PD starts to do, or undefined unless a cut outlasts its waiting time. */
-export function cutRepairOf({ stage, cluster }: Ending): Unrendered<CutRepair> | undefined {
+export function cutRepairOf(ending: Ending): Unrendered<CutRepair> | undefined {
+  const { stage, cluster } = ending;
   const long = longCutIn(stage.periods, repairDelayMs(cluster));
-  if (long === undefined || long.reach.leading.length === 0 || repairStop(cluster)) return undefined;
+  if (long === undefined) return waitOfCutOffStores(ending);
+  if (long.reach.leading.length === 0 || repairStop(cluster)) return undefined;
   const { reach, startsMs } = long;
   const seatsThatMiss = ({ leading, unheardBy }: Reach) =>
     leading.filter((seat) => unheardBy(seat).length > 0).length;
@@ -44,6 +49,21 @@ export function cutRepairOf({ stage, cluster }: Ending): Unrendered<CutRepair> |
       ...(canPrevent ? [message(messages.prevent)] : []),
     ]),
   };
+}
+
+/** Covers stores that were cut off from all others, became Down, and returned before PD had rebuilt any replica. */
+function waitOfCutOffStores({
+  stage,
+  cluster,
+  healsMs,
+  worstPeriod,
+}: Ending): Unrendered<CutRepair> | undefined {
+  const down = stage.events.find(({ what }) => what === 'down');
+  const period = down && stage.periods.findLast(({ tMs }) => tMs <= down.tMs);
+  if (!down || !period?.reach || healsMs === undefined || stage.ledger.repairs.length > 0) return undefined;
+  if (worstPeriod.noQuorum > 0 || period.reach.leading.length === 0 || repairStop(cluster)) return undefined;
+  const sentence = message(messages.noTarget, { time: printDuration(down.tMs) });
+  return { startsMs: null, isCertain: true, sentence };
 }
 
 /** Returns the state in which links have first been cut for `delayMs` on end. */

@@ -66,13 +66,13 @@ export interface CutResult {
   readonly sentence: Words;
   /** Present if forwarded requests make a link busy. `why` is a clause that names it. */
   readonly busyDetour?: { readonly why: Words; readonly sentence: Words };
-  /** Present if a cut that isolates no site outlasts `max-store-down-time`. */
+  /** Present if a cut outlasts `max-store-down-time`, unless the simulated repair tells what PD does. */
   readonly repair?: CutRepair;
 }
 
 /** The repair that PD starts because some stores cannot report to its leader. Its moves are not simulated. */
 export interface CutRepair {
-  /** Null if every store still reports. */
+  /** Null if every store still reports, or if no other store may take the replicas. */
   readonly startsMs: number | null;
   /** False if it depends on the place of PD's leader, or on a location that no file gives. */
   readonly isCertain: boolean;

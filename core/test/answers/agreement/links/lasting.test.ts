@@ -86,12 +86,36 @@ describe('the cut between the centres of DR auto-sync', () => {
     assert.doesNotMatch(JSON.stringify(verdict.next), /scale-out|replace|add a store/i);
   });
 
+  // With a PD at a third site, which reaches both centres, the cut isolates no site.
+  const withThirdSite = filesFor({ workload: { zone: 'z1' } }).map((file) => ({
+    ...file,
+    text: file.text.replace(/(10\.0\.1\.12:\s+labels:\s+zone:) z1/, '$1 z3'),
+  }));
+  for (const [name, files] of [
+    ['isolates the DR centre', filesFor()],
+    ['isolates no site', withThirdSite],
+  ] as const)
+    for (const [healsMs, wanted] of [
+      [minute / 2, 'sync'],
+      [10 * minute, 'sync async_wait async sync_recover sync'],
+      [180 * minute, 'sync async_wait async sync_recover sync'],
+      [undefined, 'sync async_wait async'],
+    ] as const)
+      it(`goes through ${wanted} if it ${name} for ${healsMs ?? 'endless'} ms`, () => {
+        const { drAutoSync, screen } = simulated(files, 'link=z1:z2', { pdLeader: 'z1', healsMs });
+        const states = drAutoSync?.states ?? [];
+        assert.equal(states.map(({ state }) => state).join(' '), wanted);
+        // PD waits 60 s for the stores, and those of the primary centre confirm with their next heartbeat.
+        assert.deepEqual(
+          states.slice(1, 3).map(({ tMs }) => tMs),
+          wanted === 'sync' ? [] : [60_000, 70_000],
+        );
+        assert.equal(/changed to async/.test(screen), wanted !== 'sync');
+        assert.equal(/not needed/.test(screen), healsMs !== undefined && healsMs < 30 * minute);
+      });
+
   it('blocks writes if the DR stores still report through a PD at a third site', () => {
-    const files = filesFor({ workload: { zone: 'z1' } }).map((file) => ({
-      ...file,
-      text: file.text.replace(/(10\.0\.1\.12:\s+labels:\s+zone:) z1/, '$1 z3'),
-    }));
     const statusOf = (some: InputFile[]) => simulated(some, 'link=z1:z2', { pdLeader: 'z1' }).cut?.status;
-    assert.deepEqual([files, withStoresForwarding(files)].map(statusOf), ['ok', 'failed']);
+    assert.deepEqual([withThirdSite, withStoresForwarding(withThirdSite)].map(statusOf), ['ok', 'failed']);
   });
 });
