@@ -204,7 +204,7 @@ export class Search {
   lowered(start: Counts, component: Component, least: Counts, accepts: Accepts, guess = maxMachines): Counts {
     const componentSites = this.sites.filter((site) => site.component === component);
     let counts = start;
-    for (const sites of groupBy(componentSites, hardwareKey).values())
+    for (const sites of groupBy(componentSites, growthKey).values())
       counts = this.trimmed(counts, sites, (site) => least.get(site) ?? 0, accepts, guess);
     return counts;
   }
@@ -237,7 +237,7 @@ export class Search {
     guess = (_: readonly Site[]) => maxMachines,
   ): Counts {
     let counts = start;
-    const kinds = [...groupBy(sites, hardwareKey).values()];
+    const kinds = [...groupBy(sites, growthKey).values()];
     // The Raft logs of all stores count among the copies, so trimming one kind of store can relieve an earlier kind.
     const relieved = kinds.filter(([{ component }]) => component === 'tikv').slice(0, -1);
     for (const equalSites of [...kinds, ...relieved])
@@ -332,12 +332,12 @@ export class Search {
   }
 }
 
-/** Returns a key that is equal for sites with equal disks, which grow together. */
-export function hardwareKey({ component, tier, groups }: Site): string {
+/** Returns a key that is equal for sites that grow together: they have equal disks, and get equal shares of the queries. */
+export function growthKey({ component, tier, groups, servesApplication }: Site): string {
   const disks = groups.map((group) =>
     sum(processesOf(group, 'tikv').map((one) => diskOf(group, one))).toPrecision(2),
   );
-  return `${component} ${tier} ${component === 'tikv' ? [...new Set(disks)].sort() : ''}`;
+  return `${component} ${tier} ${servesApplication} ${component === 'tikv' ? [...new Set(disks)].sort() : ''}`;
 }
 
 /** Returns the machines that each site would need if the totals were spread evenly and nothing failed. */

@@ -19,6 +19,7 @@ import {
   subgroupOf,
 } from '../../model/capacity/fleet';
 import { poolsOf } from '../../model/capacity/pools';
+import { matchesLocation } from '../../model/capacity/tolerance';
 import { uniqueLabelValue } from '../../model/mean-shares/unique-label';
 import type { Component } from '../../model/results/size-result';
 import { roleOf } from '../../model/sizing/components';
@@ -30,6 +31,8 @@ export interface Site {
   /** The machines that run the component here today. `present` is their number. */
   readonly groups: readonly Group[];
   readonly present: number;
+  /** True for the TiDB servers in the application's zone. They get all queries while one of them runs. */
+  readonly servesApplication: boolean;
   /** The typical machine of the tier. New machines get its hardware, but run only this component. */
   readonly model: Group;
   /** Returns `count` new machines. They go to the racks with the fewest machines. */
@@ -50,6 +53,7 @@ export function sitesOf(fleet: Fleet, component: Component, usesAllZones = false
   const tikvGroups = groupsRunning('tikv');
   const zoneOf = zoneReader(tikvGroups);
   const domainKeys = fleet.tolerance.keys.filter((key) => !isMachineLevel(key));
+  const application = component === 'tidb' ? fleet.tolerance.application : undefined;
   const tiers = groupBy(
     componentGroups.length > 0 ? componentGroups : [firstMachine(fleet, component)],
     (group) => [...new Set(processesOf(group, component).map(({ rules }) => rules.join()))].sort().join(' '),
@@ -92,6 +96,8 @@ export function sitesOf(fleet: Fleet, component: Component, usesAllZones = false
         component,
         tier,
         groups,
+        servesApplication:
+          application !== undefined && groups.some(({ location }) => matchesLocation(location, application)),
         model,
         present: sum(groups.map(({ count }) => count)),
         added: (count) => [...additions(count)].map(([group, machines]) => ({ ...group, count: machines })),

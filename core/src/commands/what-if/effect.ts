@@ -37,7 +37,15 @@ export interface RemedyOptions extends ProspectOptions {
 /** The figures of a remedy, without the words for what it changes. */
 export type Effect = Pick<
   Remedy,
-  'costPerMonth' | 'costOnce' | 'temporary' | 'untilMonth' | 'until' | 'status' | 'purchases' | 'reasons'
+  | 'costPerMonth'
+  | 'costOnce'
+  | 'temporary'
+  | 'untilMonth'
+  | 'until'
+  | 'untilComponent'
+  | 'status'
+  | 'purchases'
+  | 'reasons'
 >;
 
 /**
@@ -63,7 +71,7 @@ export function effectOf(
   const [present, proposed] = [capacityOf(from, options), capacityOf(to, options, after)];
   const costOnce = isPriced && proposed.costOnce - present.costOnce;
   const { knowsData, knowsQueries } = to.demand.subject.workload;
-  const { month, when } = proposed.lasting;
+  const { month, when, nodes } = proposed.lasting;
   const isUnknown = ([...capacityConditions, 'query-load', 'tiflash-load'] as const).some(
     (what) => markOf(after, what) === 'unknown',
   );
@@ -106,6 +114,7 @@ export function effectOf(
       },
     }),
     untilMonth: proposed.untilMonth,
+    ...(nodes && { untilComponent: nodes.component }),
     until:
       month === 0
         ? message(messages.stillShort)

@@ -40,6 +40,8 @@ export interface Remedy {
   readonly untilMonth: number | null;
   /** How long the remedy lasts, such as `until June 2029`. */
   readonly until: Words;
+  /** The component that runs short then. Absent if none does, or if more nodes would not help. */
+  readonly untilComponent?: Component;
   /** `unknown` if a condition of capacity that was unknown before is still unknown, or if a shortage remains. */
   readonly status: 'ok' | 'unknown';
   /** Empty if there is none beside the cost. */

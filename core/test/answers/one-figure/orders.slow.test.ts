@@ -1,4 +1,6 @@
 import { strict as assert } from 'node:assert';
+import { optionHeadline } from '#core/answers/size/verdict/option-headline';
+import { render } from '#core/base/messages/message';
 import { check, size, survive } from '#core/index';
 import type { SizeResult } from '#core/model/results/size-result';
 import type { InputFile } from '#core/workspace/files';
@@ -78,6 +80,36 @@ describe('an order that is due now', () => {
   it('does not call nodes enough that are too few today', () => {
     const files = filesOf({ fill: 0.65 });
     assert.doesNotMatch(findingOf(files) + sized(files).answer, /enough/);
+  });
+});
+
+describe('an order for an application in one zone', () => {
+  // The zone needs its load ÷ 80 % and a spare. After the loss of that zone, the others need the load ÷ 80 % together.
+  const rows = [
+    ['host', 0.45, 3 + 2],
+    ['zone', 0.45, 3 + 2],
+    ['host', 0.6, 4 + 2],
+    ['zone', 0.6, 4 + 3],
+  ] as const;
+  for (const [objective, tidb, count] of rows)
+    it(`has ${count} TiDB for 3 × ${tidb} of a server, and the loss of a ${objective}`, () => {
+      const { needs } = sized(filesOf({ objective, isInOneZone: true, fill: 0.2, cpu: { tidb, tikv: 0.2 } }));
+      assert.equal(needs.find(({ component }) => component === 'tidb')?.count.mid, count);
+    });
+});
+
+describe('the dates of an option', () => {
+  it('name the component that runs short next', () => {
+    const { remedies } = sized(filesOf({ fill: 0.3, cpu: { tidb: 0.6, tikv: 0.2 } }));
+    const { purchases = [], untilComponent } = remedies.find(({ kind }) => kind === 'nodes') ?? {};
+    assert.deepEqual([purchases.map(({ component }) => component), untilComponent], [['tidb'], 'tikv']);
+  });
+
+  it('begin with the order, if that is due before a setting', () => {
+    const { remedies, needs } = sized(filesOf({}));
+    const nodes = remedies.find(({ kind }) => kind === 'nodes') ?? assert.fail();
+    for (const kind of ['nodes', 'setting'] as const)
+      assert.match(render(optionHeadline({ ...nodes, kind }, needs, today), 'en'), /order now/);
   });
 });
 

@@ -61,6 +61,16 @@ describe('the day on which a plan file is judged', () => {
     assert.deepEqual([outcome.status, safety.answer], ['warning', 'safe']);
   });
 
+  // 7.2 TB grow by 0.1 % in a day, by 0.8 % in 7 days, and by 1.6 % in 14.
+  for (const [day, isNews] of [
+    ['2026-02-03', false],
+    ['2026-02-09', false],
+    ['2026-02-16', true],
+  ] as const)
+    for (const command of ['size', 'compare'])
+      it(`${isNews ? 'gives' : 'leaves out'} the growth until ${day} in \`${command}\``, async () =>
+        assert.equal(/The files give/.test((await run(`${command} .`, day)).out), isNews));
+
   it('follows the clock in `compare`, which gives both amounts', async () => {
     // 149 days of 8 GB are 1.19 TB.
     const { out, code } = await run('compare .');

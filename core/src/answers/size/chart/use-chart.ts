@@ -129,13 +129,18 @@ function linesOf(
 /**
  * Returns a function that gives the use by all of today's nodes, with the load multiplied by `factor`. The part that
  * each node needs, such as its Raft log, is counted for today's nodes, so that the line does not depend on the option.
+ * If queries with a deadline need more cores than the steady load, the use is theirs.
  */
 function amountReader({ demand: { subject } }: Description, charted: Charted) {
   const nodes = instancesOf(subject.cluster, charted.component).length;
   const fill = statedFillOf(subject);
   return ({ works }: Demand, day: number, end: End, factor = 1): number => {
-    const work = works.find(isSame(charted));
-    const amount = factor * (work?.amount({ month: day / monthDays, end }, subject.stores) ?? 0);
+    const own = works.filter(isSame(charted));
+    const [work] = own;
+    const amounts = [work, own.find(({ isDeadline }) => isDeadline)].map(
+      (one) => one?.amount({ month: day / monthDays, end }, subject.stores) ?? 0,
+    );
+    const amount = factor * Math.max(...amounts);
     return work?.isStatedFill && fill
       ? (amount * fill.share.mid) / fill.usedBytes.mid
       : amount + nodes * (work?.perNode?.[end] ?? 0);

@@ -10,7 +10,7 @@ import { atLikelyLocation, type Node } from '../../../model/description/nodes';
 import type { Component } from '../../../model/results/resource';
 import { countersOf } from '../count-nodes';
 import { plannedMonths } from '../schedule/period';
-import { hardwareKey } from '../search';
+import { growthKey } from '../search';
 import { type Counts, type Site, sitesOf } from '../sites';
 import { orderedCountsOf, ordersOf } from '../verdict/accepted-orders';
 import { intendedShares, type MachineStep, machineSteps } from './steps';
@@ -31,7 +31,7 @@ export function growingSteps(
   const areAlike =
     fleet === placedFleetOf(cluster) &&
     present.every((site) => site.present > 0) &&
-    new Set(present.map(hardwareKey)).size === 1 &&
+    new Set(present.map(growthKey)).size === 1 &&
     intendedShares(fleet, present) === undefined;
   const ordered = areAlike ? undefined : searchedOrder(cluster, component);
   const sites = ordered ? [...ordered.keys()].filter((site) => site.component === component) : present;

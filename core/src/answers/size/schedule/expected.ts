@@ -19,6 +19,7 @@ import type { Order } from '../order';
 const messages = {
   passed: tr('The deadline passed on {day}, by an estimate. Measure again, and update the plan file.'),
   sentence: tr('The files give {amounts}.'),
+  stated: tr('{stated} on {day}'),
   both: tr('{stated} on {day}, which growth brings to about {expected} today'),
   full: tr('disks {share} full'),
   qps: tr('{qps} QPS'),
@@ -42,39 +43,61 @@ export function provenOf(described: Description): Description {
 export function expectedOf(demand: Demand, orders: readonly Order[]): Unrendered<Expected> | undefined {
   const { today, data, queries } = demand.forecast;
   if (today === undefined) return undefined;
-  const both = ({ firstDay }: Series, [stated, expected]: readonly (Message | string)[]) =>
-    stated === undefined || expected === undefined
-      ? []
-      : message(messages.both, { stated, expected, day: printDay(addDays(today, firstDay)) });
-  const clauses = [both(data, dataTexts(demand)), both(queries, queryTexts(demand))].flat();
+  const clausesOf = ({ firstDay }: Series, amounts: Amounts | undefined) =>
+    amounts ? { ...amounts, day: printDay(addDays(today, firstDay)) } : [];
+  const clauses = [clausesOf(data, dataAmounts(demand)), clausesOf(queries, queryAmounts(demand))].flat();
   if (clauses.length === 0) return undefined;
   const daysLeft = Math.min(...orders.flatMap(({ short }) => (short?.isExpected ? short.daysLeft : [])));
+  // An estimate that makes a deadline pass is news, however slight the growth is.
+  const isAlike = clauses.every(({ factor }) => isSlight(factor)) && !Number.isFinite(daysLeft);
+  const amounts = clauses.map(({ stated, expected, day }) =>
+    isAlike ? message(messages.stated, { stated, day }) : message(messages.both, { stated, expected, day }),
+  );
   return {
     since: addDays(today, data.firstDay),
     dataFactor: demand.growing.data(0, 'mid'),
     storageFactor: storageGrowthOf(demand, 0),
     queryFactor: demand.growing.queries(0, 'mid'),
-    sentence: message(messages.sentence, { amounts: listOf(clauses) }),
+    sentence: message(messages.sentence, { amounts: listOf(amounts) }),
+    ...(isAlike && { isAlike }),
     ...(Number.isFinite(daysLeft) && {
       advice: message(messages.passed, { day: printDay(addDays(today, daysLeft)) }),
     }),
   };
 }
 
-function dataTexts(demand: Demand): (Message | string)[] {
-  const [bytes, factor] = [demand.sheet.value('data')?.mid, demand.growing.data(0, 'mid')];
-  const unit = dataUnitOf(demand);
-  if (bytes && factor !== 1) return [dataAmount(bytes, unit), printInDataUnit(bytes * factor, unit)];
-  const [share, grown] = [statedFillOf(demand.subject)?.share.mid, fillGrowthOf(demand)(0, 'mid')];
-  return share && grown !== 1
-    ? [message(messages.full, { share: printShare(share) }), printShare(share * grown)]
-    : [];
+/** A stated amount and what growth has made of it. */
+interface Amounts {
+  readonly stated: Message | string;
+  readonly expected: Message | string;
+  readonly factor: number;
 }
 
-function queryTexts({ sheet, growing }: Demand): (Message | string)[] {
+/** Amounts have three digits, so a change of less than 1 % shows in the last one at most. */
+const isSlight = (factor: number) => Math.abs(factor - 1) < 0.01;
+
+function dataAmounts(demand: Demand): Amounts | undefined {
+  const [bytes, factor] = [demand.sheet.value('data')?.mid, demand.growing.data(0, 'mid')];
+  const unit = dataUnitOf(demand);
+  if (bytes && factor !== 1)
+    return { stated: dataAmount(bytes, unit), expected: printInDataUnit(bytes * factor, unit), factor };
+  const [share, grown] = [statedFillOf(demand.subject)?.share.mid, fillGrowthOf(demand)(0, 'mid')];
+  if (!share || grown === 1) return undefined;
+  return {
+    stated: message(messages.full, { share: printShare(share) }),
+    expected: printShare(share * grown),
+    factor: grown,
+  };
+}
+
+function queryAmounts({ sheet, growing }: Demand): Amounts | undefined {
   const [qps, factor] = [sheet.value('qps')?.mid, growing.queries(0, 'mid')];
-  if (factor === 1) return [];
-  return qps
-    ? [message(messages.qps, { qps: printNumber(qps) }), printNumber(Math.round(qps * factor))]
-    : [message(messages.load), message(messages.times, { factor: printNumber(factor) })];
+  if (factor === 1) return undefined;
+  return {
+    stated: qps ? message(messages.qps, { qps: printNumber(qps) }) : message(messages.load),
+    expected: qps
+      ? printNumber(Math.round(qps * factor))
+      : message(messages.times, { factor: printNumber(factor) }),
+    factor,
+  };
 }

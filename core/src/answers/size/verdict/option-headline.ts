@@ -122,8 +122,10 @@ export function datedOption(
 ): Message {
   // A decision about the objectives has no date.
   if (kind === 'objective' && purchases.length === 0) return title;
-  const isBought = kind !== 'setting' && kind !== 'objective';
   const shortages = orders.flatMap(({ short }) => short ?? []).sort((a, b) => a.daysLeft - b.daysLeft);
+  // With a long delivery, the nodes beside a setting must be ordered before the setting is due.
+  const isOrderFirst = (purchases[0]?.daysToOrder ?? Number.NaN) < (shortages[0]?.daysLeft ?? 0);
+  const isBought = (kind !== 'setting' && kind !== 'objective') || isOrderFirst;
   const { daysLeft = 0, daysToOrder = 0 } = (isBought ? purchases : shortages)[0] ?? {};
   const isAtOnce = purchases.every((one) => Math.max(0, one.daysLeft) === Math.max(0, daysLeft));
   const [atOnce, inSteps] =

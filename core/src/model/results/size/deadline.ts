@@ -33,6 +33,8 @@ export interface Expected {
   readonly queryFactor: number;
   /** The stated and the expected amounts, with the day. */
   readonly sentence: Words;
+  /** True if the expected amounts are within 1 % of the stated ones, and decide nothing. `sentence` then has only the stated ones. */
+  readonly isAlike?: boolean;
   /** Says to measure again. Present if only the expected amounts show that the nodes are too few today. */
   readonly advice?: Words;
 }

@@ -95,10 +95,14 @@ export function compareStatements(
     ...assumed('waits', 'detail', measure),
     ...assumed(
       'expected',
-      'vital',
+      expected?.isAlike ? 'detail' : 'vital',
       expected && paragraph([expected.sentence ?? [], expected.advice ?? []].flat()),
     ),
-    ...assumed('data', hasDates && !expected ? 'main' : 'detail', data && message(messages.data, { data })),
+    ...assumed(
+      'data',
+      hasDates && (!expected || expected.isAlike) ? 'main' : 'detail',
+      data && message(messages.data, { data }),
+    ),
   ];
 }
 

@@ -53,7 +53,12 @@ export function designStatements(
       ...cacheNotes(design, language),
     ),
     ...statementsOf(
-      { id: 'expected', topic: 'date:figures', part: 'assumed', rank: 'vital' },
+      {
+        id: 'expected',
+        topic: 'date:figures',
+        part: 'assumed',
+        rank: expected?.isAlike ? 'detail' : 'vital',
+      },
       expected && paragraph([expected.sentence ?? '', expected.advice ?? '']),
     ),
     ...costlyGuesses(result).flatMap(({ key, sentence }) =>

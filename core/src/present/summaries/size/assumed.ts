@@ -51,7 +51,7 @@ export function assumedStatements(result: SizeResult): Statement[] {
     ...assumed(
       'expected',
       'date:figures',
-      true,
+      !expected?.isAlike,
       expected && paragraph([expected.sentence, expected.advice ?? '']),
     ),
     ...assumed('fast-growth', 'growth', true, fastGrowthText(result)),

@@ -8,6 +8,7 @@ import { unpublished } from '../../../base/messages/rendered';
 import { printHardwareBytes, printNumber } from '../../../base/units/print';
 import { chosenRemedy, type Remedy, shownRemedies } from '../../../model/results/remedy';
 import type { SizeResult } from '../../../model/results/size-result';
+import { componentNames } from '../../../model/sizing/components';
 import type { Statement } from '../../summary';
 import { statementsOf } from '../parts';
 import { remedyNote, remedyPrice } from '../remedies';
@@ -25,6 +26,7 @@ const messages = {
   instead: tr('You could instead {action}.'),
   orElse: tr('Or {action}.'),
   lasts: tr('That is enough {until}.'),
+  nextLimit: tr('That date is set by {name}.'),
   costs: tr('That costs {price}.'),
   costsAndLasts: tr('That costs {price}, and is enough {until}.'),
   bill: tr('The whole bill is then {cost} {currency} a month.'),
@@ -90,7 +92,7 @@ function optionText(
   result: SizeResult,
   language: Language,
 ): Message {
-  const { title, until, untilMonth } = remedy;
+  const { title, until, untilMonth, untilComponent } = remedy;
   const { currency = 'USD' } = result;
   const price = remedyPrice(remedy, currency, language);
   // Without growth or within eight years, there is no date to name.
@@ -98,10 +100,19 @@ function optionText(
   const terms = price ? (hasDate ? messages.costsAndLasts : messages.costs) : hasDate && messages.lasts;
   const bill =
     index === 0 && price && remedy.kind === result.recommended ? priceAfterOrder(result) : undefined;
+  // Without this, the date would read as that of the new nodes.
+  const isOtherLimit =
+    index === 0 &&
+    hasDate &&
+    remedy.kind === 'nodes' &&
+    remedy.purchases.every(({ component }) => component !== untilComponent);
   const wordsFor = (start: string) => (index === 0 && withHow(start, remedy, result)) || start;
   return paragraph([
     (frame ? message(frame, { action: wordsFor(asClause(title)) }) : sentenceOf(wordsFor(title))) ?? '',
     terms ? message(terms, { price: price ?? '', until }) : '',
+    isOtherLimit && untilComponent
+      ? message(messages.nextLimit, { name: componentNames[untilComponent] })
+      : '',
     bill === undefined ? '' : message(messages.bill, { cost: printNumber(bill), currency }),
     remedyNote(remedy, language),
   ]);

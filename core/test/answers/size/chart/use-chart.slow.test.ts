@@ -24,9 +24,9 @@ const dated = (workload: string, rest = '', asOf = today) =>
 const growing = 'sizeOnDisk: 6.6 TB, growthOnDisk: 10 GB/day';
 const sale = 'qps: 20000, events: [{ name: Sale, from: 2027-11-11, until: 2027-11-12, qps: 3x }]';
 
-function planOf(plan: string, choice: PlanChoice, wanted: Wanted = {}): PurchasePlan {
+function planOf(plan: string, choice: PlanChoice, wanted: Wanted = {}, more = ''): PurchasePlan {
   const files = [
-    { path: 'topology.yaml', text: topology },
+    { path: 'topology.yaml', text: topology + more },
     { path: 'topology.plan.yaml', text: plan },
   ];
   const workspace = openWorkspace(files, { today });
@@ -115,6 +115,21 @@ describe('the chart of a purchase plan', () => {
     assert.deepEqual(gigabytes, [4000, 4300, 4870, 3880]);
     assert.deepEqual([plan.remedy, chart.steps.length], [undefined, 1]);
   });
+
+  // Two queries of 480 s within 20 s take 48 cores. Twenty an hour take 2.7 on average, and 600 take 80.
+  for (const [perHour, cores] of [
+    [20, 48],
+    [600, 80],
+  ] as const)
+    it(`shows the ${cores} cores that TiFlash needs for ${perHour} queries an hour with a deadline`, () => {
+      const tables = 'tables: [{ name: orders, rows: 1e8, row: 250 B, tiflash: 2 }]';
+      const analytics = `analytics: [{ cpuTime: 480 s, perHour: ${perHour}, atOnce: 2, within: 20 s }]`;
+      const text = dated(`data: 1 TB, ${tables}, ${analytics}`);
+      const chart = firstChart(planOf(text, { option: 'nodes' }, {}, `tiflash_servers: [${hostsOf(7)}]`));
+      assert.deepEqual([chart.component, Math.round(useOn(chart, 0))], ['tiflash', cores]);
+      // Two of the three nodes of 16 cores are left after a loss. Only a steady load needs 20 % of headroom.
+      assert.equal(Math.round(chart.steps[0]?.limit ?? 0), perHour === 20 ? 32 : 26);
+    });
 
   it('lets the nodes of a late order arrive after the lead time', () => {
     const { steps } = firstChart(
