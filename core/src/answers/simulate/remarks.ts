@@ -4,11 +4,12 @@ import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { type Message, message, tr } from '../../base/messages/message';
 import { listOf, paragraph } from '../../base/messages/punctuation';
-import { printShare } from '../../base/units/print';
+import { printBytes, printShare } from '../../base/units/print';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { manyRegionsOf } from '../../model/capacity/many-regions';
 import { fullPathsOf } from '../../model/description/failures/failure-domain';
 import { domainOf } from '../../model/description/nodes';
+import { storeDisks, storedSizeOf } from '../../model/disks/account/store-disks';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
 import { type RemarkRow, remarksFrom, type Topic } from '../../model/results/statements/remark';
 import { repairWords } from '../diagnosis/messages/repair';
@@ -16,6 +17,7 @@ import { tiflashDuring } from './after-simulation';
 import { downtimeMessage, survivalMessage } from './causes';
 import { analyticsDuring } from './effects/analytics';
 import type { Ending } from './ending';
+import { growthLimit } from './growth';
 import { limitMessage } from './operations';
 import type { SimulationFigures } from './outcome';
 import { faultMessages } from './partial-failures';
@@ -31,6 +33,9 @@ const messages = {
   ),
   noBucket: tr('Some data of TiFlash is out of reach.'),
   transactions: tr('TiKV does not depend on TiFlash, so transactions go on.'),
+  placeholder: tr(
+    'The simulated disks include TiKV’s placeholder file of {bytes}. The comparison with the limit leaves it out.',
+  ),
   link: tr('The speed at which replicas move is limited by {limit}.'),
   leaders: tr('The leaders end up in {places}.'),
   place: tr('{name} ({share})'),
@@ -91,6 +96,7 @@ export function simulationRemarks(
       ...listed,
       part: 'assumed',
     },
+    { ...whyRow('placeholder', 'growth:placeholder', placeholderRemark(ending)), rank: 'detail' },
     { ...whyRow('link', 'links:speed', ...linkRemarks(ending)), ...listed },
     { ...whyRow('no-reserve', 'disks:reserve', isOutOfSpace && message(messages.outOfSpace)), ...listed },
     {
@@ -107,6 +113,20 @@ export function simulationRemarks(
     },
     { ...whyRow('leaders', 'leaders', ...leaderRemarks(ending, figures.stores)), ...listed },
   ]);
+}
+
+/** The limit of the growth is worded as in `size`, which takes the placeholder file off an estimated use and its limit. */
+function placeholderRemark(ending: Ending): Message | undefined {
+  const { start } = ending.script;
+  const limit = growthLimit(ending);
+  if (
+    limit?.component !== 'tikv' ||
+    limit.resource !== 'disk-space' ||
+    storedSizeOf(start).includesPlaceholder
+  )
+    return undefined;
+  const bytes = Math.max(...[...storeDisks(start).values()].map(({ placeholderBytes }) => placeholderBytes));
+  return bytes > 0 ? message(messages.placeholder, { bytes: printBytes(bytes) }) : undefined;
 }
 
 function namesakeRemarks(ending: Ending): Message[] {

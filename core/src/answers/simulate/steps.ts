@@ -13,7 +13,7 @@ import {
 import { abbreviatedList } from '../../base/messages/name-lists';
 import { paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
-import { printShare } from '../../base/units/print';
+import { printDuration, printShare } from '../../base/units/print';
 import { goesDownWhenFull } from '../../model/disks/account/limits';
 import { isBucket } from '../../model/results/bucket';
 import type { SimulateResult } from '../../model/results/results';
@@ -21,6 +21,7 @@ import { beforeMs, type SimulatedStep } from '../../model/results/simulation/cou
 import { hasOnlySlowDisks } from '../../model/results/simulation/downtime';
 import { eventSentence } from '../../model/results/simulation/event';
 import { lastingErrors } from '../../model/results/simulation/lasting';
+import { recoveredShare } from '../../simulator/simulation/client';
 import { nodesIn } from '../../simulator/simulation/script/script';
 import { type SharePoint, shareAt } from '../../simulator/simulation/shares';
 import type { Period, Progress } from '../../simulator/simulation/stage';
@@ -79,6 +80,7 @@ const messages = {
   degraded: tr('All Regions have a leader, and {share} of them lack a replica.'),
   healthy: tr('All Regions have a leader and all their replicas.'),
   served: tr('Applications work as before.'),
+  servedEarlier: tr('The downtime ended after {time}, when at most {share} of the requests still waited.'),
   repair: tr('PD starts to rebuild the missing replicas on other stores.'),
   repaired: tr('PD has rebuilt the replicas on {stores}.'),
   lacking: tr('{share} of the Regions still lack a replica.'),
@@ -140,7 +142,9 @@ export function stepsOf(ending: Ending, figures: Figures): Unrendered<SimulatedS
         ? period.leaders.map((count, index) => Math.min(count, earlier.leaders[index] ?? 0))
         : (next === ending.lastPeriod ? next : period).leaders;
     const state = candidate.sentence ?? stateSentence(ending, figures, candidate);
-    const sentence = event ? paragraph([message(messages.event, { event }), state]) : state;
+    const told = event ? paragraph([message(messages.event, { event }), state]) : state;
+    const earlierEnd = earlierEndOf(ending, figures, candidate);
+    const sentence = earlierEnd ? paragraph([told, earlierEnd]) : told;
     return { ...candidate, sentence, leaders: perStore(leaders), peers: perStore(next.peers) };
   });
   return [
@@ -217,6 +221,20 @@ function diskSteps({ cluster }: Ending, { writes }: Figures): Candidate[] {
     ...(fullMs ? [step('disk', fullMs, names.full, message(full))] : []),
     ...(lowSpaceMs ? [step('disk', lowSpaceMs, names.low, message(messages.low))] : []),
   ];
+}
+
+/** Says why the downtime is shorter than the time to the last election, if the printed times differ. */
+function earlierEndOf(
+  { script }: Ending,
+  { client }: Figures,
+  { kind, tMs, sentence }: Candidate,
+): Message | undefined {
+  const ms = client.recoveredMs?.mid ?? 0;
+  if (kind !== 'leaders' || sentence || script.file || ms === 0 || ms > tMs) return undefined;
+  const time = printDuration(ms);
+  return time.text === printDuration(tMs).text
+    ? undefined
+    : message(messages.servedEarlier, { time, share: printShare(recoveredShare) });
 }
 
 /** Returns the end of each wave of elections, and the evictions. Without elections, it returns the end of the interruption. */

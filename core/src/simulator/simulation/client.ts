@@ -46,7 +46,7 @@ const retryTime: TimeRange = { low: 0, mid: 0, high: 20 * second };
 const minRetries = 600;
 
 /** The service counts as recovered once at most this share of the requests is disturbed. */
-const recoveredShare = 0.01;
+export const recoveredShare = 0.01;
 
 /**
  * Returns the effect on clients, ignoring disturbances before `sinceMs`. Elections and retries that are still running

@@ -69,3 +69,16 @@ describe('the share in the headline of survive', () => {
       assert.match(outcome.headline, new RegExp(`take ${(most * 100).toFixed(1)} % of ${whose} offline`));
     });
 });
+
+describe('two measures on one page of simulate', () => {
+  for (const fail of ['10.0.1.11', '10.0.1.11,10.0.1.12', 'zone=z1'])
+    it(`say why the downtime ends before the last election, if it does without ${fail}`, () => {
+      const { client, steps } = resultOf(simulate(rackedFiles(base), { fail }));
+      const { tMs, sentence } = steps.find(({ kind }) => kind === 'leaders') ?? assert.fail();
+      const seconds = Math.round((client.recoveredMs?.mid ?? 0) / 1000);
+      assert.equal(
+        sentence.includes(`The downtime ended after ${seconds} s, when at most 1 %`),
+        seconds < Math.round(tMs / 1000),
+      );
+    });
+});
