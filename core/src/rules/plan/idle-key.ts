@@ -47,6 +47,7 @@ export const idleKey: Rule = {
     const candidates = [
       ...keysWithoutTarget(facts),
       ...idleZone(cluster, context.plan),
+      ...idleTiflashSize(cluster, context.plan, facts),
       ...idlePairs(cluster, context.plan),
       ...idleHardware(cluster, context.plan),
     ];
@@ -131,6 +132,14 @@ function idleZone(cluster: Cluster, plan: Plan): IdleKey[] {
   const { network } = describeCluster(cluster, plan);
   const isIdle = network.application.standing !== 'stated' && applicationLabelsOf(network) === undefined;
   return isIdle ? [{ path: ['workload', 'zone'], reason: reasons.noServer }] : [];
+}
+
+/** Returns `observed.tiflashUsed` if neither a table nor a placement rule says how many replicas TiFlash has. */
+function idleTiflashSize(cluster: Cluster, plan: Plan, { hasS3 }: Facts): IdleKey[] {
+  if (plan.observed.tiflashUsed === undefined || hasS3) return [];
+  return describeCluster(cluster, plan).demand.subject.measured.tiflashBytes
+    ? []
+    : [{ path: ['observed', 'tiflashUsed'], reason: reasons.without, other: 'workload.tables[].tiflash' }];
 }
 
 /** Returns the YAML map at the end of a path of keys and list indexes. */

@@ -70,7 +70,7 @@ export function topologyOf(layout: Layout | undefined, without?: string): string
       }),
     },
     pd_servers: nodes(1),
-    tidb_servers: nodes(2),
+    tidb_servers: nodes(2).map((node, at) => ({ ...node, config: { labels: { zone: `z${zones[at]}` } } })),
     tiproxy_servers: layout === 'no TiProxy' ? [] : nodes(3),
     cdc_servers: nodes(4),
     monitoring_servers: nodes(5).slice(0, 1),

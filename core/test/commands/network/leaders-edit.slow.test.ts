@@ -1,6 +1,8 @@
 import { strict as assert } from 'node:assert';
+import { readFileSync } from 'node:fs';
 import { leaderRulesOf } from '#core/generate/new/leader-files';
 import { compare, type InputFile, network } from '#core/index';
+import { queueReason } from '#core/present/summaries/compare/waits';
 import { sitedFiles } from '../../model/network/sited';
 
 /** Returns the rules for a layout such as `t:1,1 o:1,1 s:1`, which gives the stores of each zone of each region. */
@@ -104,6 +106,21 @@ network: { zone: 6 ms }`;
       const { headline, reason } = edited.result.outcome;
       assert.match(`${headline} ${reason}`, /cuts a write’s wait from 20 ms to 6\.7 ms/);
     });
+
+  it('says why a write is slower although its wait on the network is shorter', () => {
+    const files = ['topology.yaml', 'topology.plan.yaml'].map((path) => ({
+      path,
+      text: readFileSync(`samples/three-zones/${path}`, 'utf8'),
+    }));
+    for (const [edits, isSlower] of [
+      [['leaders zone=z1'], true],
+      [['leaders zone=z1', 'add 2 tidb zone=z1'], false],
+    ] as const) {
+      const answer = compare(files, [], { edits });
+      assert.ok(answer.ok);
+      assert.equal(queueReason(answer.result) !== undefined, isSlower);
+    }
+  });
 
   for (const other of ['replicas 1', 'replicas 2', 'remove 1 pd', 'add 3 tikv'])
     for (const cpu of [15, 45])

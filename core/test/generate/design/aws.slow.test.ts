@@ -75,7 +75,7 @@ describe('catalogue: aws', () => {
     const { notes } = whole('data: 50 GB, qps: 500', 'host');
     assert.match(
       notes.join('\n'),
-      /`--choose shared`.* share 3 machines .*\nFor tests, `--environment test`/,
+      /`--choose shared`.* share 3 machines .*\nA cluster for tests .*`--environment test`/,
     );
   });
 

@@ -44,9 +44,10 @@ describe('language server: What if', () => {
       {},
       /^▲ Lower the caches .* add 3 TiKV (?:by \d+|before) \w+ \d{4}.*Data before compression 2 TB.*TiKV − 6 \+.*Try an option/,
     ],
+    // A store holds about 2.76 TB / 9, and a disk that it shares with TiDB also has 130 GB of temporary files.
     [
       { tikv: 9 },
-      /^▲ 9 TiKV would last until .*The 6 in the files last until.*may take 205 GiB.*\+2,190 USD a month\. Fullest disk 40 % full/,
+      /^▲ 9 TiKV would last until .*The 6 in the files last until.*may take 205 GiB.*\+2,190 USD a month\. Fullest disk 43 % full/,
     ],
     [
       { data: '8000000000000' },
@@ -89,7 +90,7 @@ describe('language server: What if', () => {
 
   it('follows an edit, and neither tries nor applies anything while a file is broken', async () => {
     const { uri, plan } = open();
-    assert.match(await shown(uri, { tikv: 9 }), /Data before compression 2 TB.*data 273 GB/);
+    assert.match(await shown(uri, { tikv: 9 }), /Data before compression 2 TB.*data 30\d GB/);
     client.edit(plan, '2 TB', '[3 TB');
     assert.match(await shown(uri, { tikv: 9 }), /^topology\.plan\.yaml has a syntax error/);
     assert.match(

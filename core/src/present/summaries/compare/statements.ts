@@ -19,7 +19,7 @@ import { asSentence } from '../../screen';
 import type { Statement } from '../../summary';
 import { commandForSameCluster, guessText, statementsOf, stepStatements } from '../parts';
 import { roomReason } from './room';
-import { compareWaits, lossWait } from './waits';
+import { compareWaits, lossWait, queueReason } from './waits';
 
 const messages = {
   writeFiles: tr('To get the proposal’s files, run this command again with --output DIR.'),
@@ -77,6 +77,7 @@ export function compareStatements(
         asSentence(last.outcome.headline, language),
     ),
     ...statementsOf({ id: 'room', topic: 'cause:room', part: 'why', rank: 'main' }, roomReason(options)),
+    ...statementsOf({ id: 'queues', topic: 'cause:queues', part: 'why', rank: 'main' }, queueReason(result)),
     ...compareTroubles(result),
     ...changeRisk(last, language),
     ...statementsOf(

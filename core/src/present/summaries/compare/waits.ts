@@ -4,11 +4,15 @@ import { formatIn, type Language, type Message, message, tr } from '../../../bas
 import { printWait } from '../../../base/units/print';
 import { differsNoticeably } from '../../../model/network/waits';
 import type { ComparedOption, CompareResult } from '../../../model/results/proposal/compare-result';
+import { notableShare } from '../../../model/results/proposal/room-text';
 
 const messages = {
   mean: tr('The waits on the network are averages.'),
   meanFrom: tr('The waits on the network are averages, from {site}.'),
   afterLoss: tr('With this change, a write waits {time} on the network while site {site} is down.'),
+  queues: tr(
+    'A write’s wait on the network falls from {before} to {time}, but busier servers delay it by more.',
+  ),
 };
 
 /** Returns true if a wait is among an option's gains or drawbacks. */
@@ -31,6 +35,18 @@ export function showsWaits(options: readonly ComparedOption[]): boolean {
     return differsInWaits(option) || (after > before && differsNoticeably(before, after));
   };
   return options.length === 1 || options.some(isNews);
+}
+
+/** Says why the last option's writes are slower although their wait on the network is shorter. */
+export function queueReason({ options }: CompareResult): Message | undefined {
+  const [today, last] = [options[0], options.at(-1)];
+  if (!today?.waits || !last?.waits || !last.drawbacks.some(({ what }) => what === 'latency'))
+    return undefined;
+  const [before, after] = [today.waits.writeMs, last.waits.writeMs];
+  const isSlower = (last.writeMs?.mid ?? 0) > (today.writeMs?.mid ?? Infinity);
+  return isSlower && after < before * (1 - notableShare)
+    ? message(messages.queues, { before: printWait(before), time: printWait(after) })
+    : undefined;
 }
 
 /** Says how long a write of the last option waits while a site is down, if today's cluster has no such figure. */
