@@ -1,0 +1,34 @@
+/** Groups nodes into the machines that stop as a whole. */
+
+import { groupBy } from '../../base/collections/maps';
+import type { Node } from '../../model/description/nodes';
+import type { MachineKind } from '../../model/results/maintenance-result';
+
+export interface Machine {
+  /** The address, or on Kubernetes the name of the Node or the Pod. */
+  readonly name: string;
+  readonly kind: MachineKind;
+  /** The nodes that stop. */
+  readonly nodes: readonly Node[];
+  /** False if only some processes are named, so that the machine itself and its other processes keep running. */
+  readonly isWhole: boolean;
+}
+
+/** A Pod's Node counts only if kubectl shows it, because no command may act on a guess. */
+function keyOf({ address, machine, kubernetesNode, id }: Node): string {
+  return address !== undefined ? machine : kubernetesNode ? `node ${kubernetesNode}` : `pod ${id}`;
+}
+
+/** Returns the machines of the `stopped` nodes, in the order of the files. `all` has every node that runs. */
+export function machinesOf(stopped: readonly Node[], all: readonly Node[]): Machine[] {
+  const running = groupBy(all, keyOf);
+  return [...groupBy(stopped, keyOf)].map(([key, nodes]) => {
+    const [{ address, kubernetesNode, machineName }] = nodes;
+    return {
+      name: kubernetesNode ?? machineName,
+      kind: address !== undefined ? 'machine' : kubernetesNode ? 'node' : 'pod',
+      nodes,
+      isWhole: nodes.length === running.get(key)?.length,
+    };
+  });
+}
