@@ -26,6 +26,7 @@ import type {
   CheckOptions,
   CompareOptions,
   DesignOptions,
+  MaintenanceOptions,
   NetworkOptions,
   Outcome,
   SimulateOptions,
@@ -33,12 +34,14 @@ import type {
   SurviveOptions,
   WhyOptions,
 } from './commands/library/types';
+import { maintenance as planMaintenance } from './commands/maintenance';
 import { network as networkOf } from './commands/network/network';
 import { simulate as simulateFailure, simulateScenario } from './commands/simulate';
 import { why as explain } from './commands/why';
 import { designing } from './generate/design/design';
 import type { CheckResult } from './model/results/check-result';
 import type { DesignResult } from './model/results/design-result';
+import type { MaintenanceResult } from './model/results/maintenance-result';
 import type { NetworkResult } from './model/results/network/network-result';
 import type { ChangeResult } from './model/results/proposal/change-result';
 import type { CompareResult } from './model/results/proposal/compare-result';
@@ -49,6 +52,7 @@ import type { WhyResult } from './model/results/why-result';
 import { changeSummary } from './present/summaries/change';
 import { compareSummary } from './present/summaries/compare/summary';
 import { designSummary } from './present/summaries/design';
+import { maintenanceSummary } from './present/summaries/maintenance/summary';
 import { networkSummary } from './present/summaries/network/summary';
 import { simulateSummary } from './present/summaries/simulate';
 import { sizeSummary } from './present/summaries/size';
@@ -64,6 +68,7 @@ export type {
   CompareResult,
   DesignResult,
   InputFile,
+  MaintenanceResult,
   NetworkResult,
   SimulateResult,
   SizeResult,
@@ -143,6 +148,19 @@ export function network(files: readonly InputFile[], options: NetworkOptions = {
     ),
   );
   return publishedAnswer(found, options, networkSummary);
+}
+
+/** Says whether machines may be stopped on purpose, and packs them into waves with their commands. It runs nothing. */
+export function maintenance(
+  files: readonly InputFile[],
+  options: MaintenanceOptions = {},
+): Outcome<MaintenanceResult> {
+  const found = call('maintenance', [files], options, (validOptions) =>
+    withPasted(files, { ...validOptions, isAboutFailures: true, readsDumpsAlone: true }, (preparedFiles) =>
+      withSetKeys(preparedFiles, validOptions, (edited) => planMaintenance(edited, validOptions)),
+    ),
+  );
+  return publishedAnswer(found, options, maintenanceSummary);
 }
 
 /** Makes alerting rules for Prometheus from the limits that `size` finds. */

@@ -47,6 +47,7 @@ export function errorsFirst(
   workspace: Workspace,
   language: Language,
   unread = unreadFiles(cluster, workspace),
+  isDeployed = false,
 ): AnswerOutcome {
   const start = startTroubleOf(cluster);
   const started = start
@@ -59,7 +60,7 @@ export function errorsFirst(
         language,
       )
     : plainOutcome;
-  const outcome = withFilesCondition(started, cluster, workspace, language, unread);
+  const outcome = withFilesCondition(started, cluster, workspace, language, unread, isDeployed);
   const patched = withPatchCondition(outcome, cluster, workspace, language);
   const remarks = fileRemarks(patched, bearingFiles(started, unread));
   const remarked =
@@ -106,6 +107,7 @@ function withFilesCondition(
   workspace: Workspace,
   language: Language,
   unread: readonly UnreadFile[],
+  isDeployed: boolean,
 ): AnswerOutcome {
   const plan = workspace.plans.get(cluster);
   const outcome = plan?.unread.length
@@ -117,9 +119,11 @@ function withFilesCondition(
     headline: outcome.headline,
     deployer: cluster.kubernetes ? 'Kubernetes' : 'TiUP',
   };
-  const isRefused = errors.some(
-    ({ code, at }) => refusedCodes.test(code) && filesWithNodesOf(cluster).includes(at.block.path),
-  );
+  const isRefused =
+    !isDeployed &&
+    errors.some(
+      ({ code, at }) => refusedCodes.test(code) && filesWithNodesOf(cluster).includes(at.block.path),
+    );
   // An outcome lists `nowCondition` only if some data is offline now.
   const isOffline = outcome.conditions.some(({ what }) => what === nowCondition);
   const [unreadableFile] = bearingFiles(outcome, unread);
@@ -154,9 +158,10 @@ export function withErrors<Result extends Warned>(
   cluster: Cluster,
   workspace: Workspace,
   language: Language,
+  isDeployed = false,
 ): Result {
   const errorCount = clusterErrors(cluster, workspace).length;
-  const outcome = errorsFirst(result.outcome, cluster, workspace, language);
+  const outcome = errorsFirst(result.outcome, cluster, workspace, language, undefined, isDeployed);
   return outcome === result.outcome
     ? result
     : withFields(result, { outcome, ...(errorCount > 0 && { errors: errorCount }) });

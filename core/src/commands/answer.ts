@@ -88,14 +88,15 @@ export function answerFrom<T extends Warned>(
 /**
  * Runs `command` on a cluster that was chosen already, and adds the errors and warnings of its files to the result.
  * The caller must have checked with `unanswerable` that the cluster can be modelled. With `showsAmount`, the result
- * itself explains its amount of data.
+ * itself explains its amount of data. With `isDeployed`, the question is about a running cluster, so an error for which
+ * the deployer would refuse the file only warns.
  */
 export function answerOn<T extends Warned>(
   workspace: Workspace,
   cluster: Cluster,
   language: Language,
   command: Command<T>,
-  { showsAmount = false } = {},
+  { showsAmount = false, isDeployed = false } = {},
 ): Result<T> {
   const plan = workspace.plans.get(cluster);
   const answer = command(cluster, plan, workspace);
@@ -124,7 +125,7 @@ export function answerOn<T extends Warned>(
     ...(showsAmount ? [] : [higherQpsOf(plan)?.note ?? []].flat()),
   ];
   const warnings = remarks.map((remark) => render(remark, language));
-  const result = withErrors(answer.result, cluster, workspace, language);
+  const result = withErrors(answer.result, cluster, workspace, language, isDeployed);
   const inputFiles = inputFilesOf(cluster, workspace).map((file) =>
     rendered<InputFileResult>(file, language),
   );

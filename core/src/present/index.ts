@@ -56,6 +56,7 @@ export { poolLines, poolList } from './summaries/design/pools';
 export { cheaperDesign, type DesignSummaryOptions } from './summaries/design/steps';
 export { repairCell, repairNote, serviceCell } from './summaries/failure-cells';
 export { importSummary } from './summaries/import';
+export { maintenanceSummary } from './summaries/maintenance/summary';
 export { memoryRowsSection } from './summaries/memory/rows';
 export { hasEstimatedReads, hitRateKey, memorySizesSections } from './summaries/memory/sizes';
 export { networkSummary } from './summaries/network/summary';

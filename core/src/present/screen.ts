@@ -86,6 +86,7 @@ export function composeScreen(summary: Summary, language: Language, extent: Exte
   const linesOf = (part: Part) =>
     chosen
       .filter((one) => partOf(one) === part)
+      .map((one) => (summary.hasOverview && one.isDigest ? { ...one, isDigest: false } : one))
       .map((one) => lineOf(one, one.step && steps.get(one.step), language, extent))
       .filter(({ text }) => text !== '');
   const lines = {
@@ -205,7 +206,7 @@ function footerOf(summary: Summary, { ordered, shown, crowdedOut }: Choice, lang
     ...counted(countOf(isProblem), messages.oneProblem, messages.problems),
     ...counted(countOf(isNote), messages.oneNote, messages.notes),
     ...counted(
-      countOf(({ part, isAlternative }) => part === 'todo' && !isAlternative),
+      countOf(({ part, isAlternative }) => part === 'todo' && !isAlternative && !summary.hasOverview),
       messages.oneStep,
       messages.steps,
     ),

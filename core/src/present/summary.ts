@@ -27,6 +27,8 @@ export interface Summary {
   readonly wholeTable?: (() => Table) | undefined;
   /** Everything that the answer says in words. Within a part, they stand in this order. */
   readonly statements: readonly Statement[];
+  /** True if the digests sum up all other actions. `more` then names their commands once. */
+  readonly hasOverview?: boolean | undefined;
   /** The title of the actions, if it is not *To do*. */
   readonly todoTitle?: Template | undefined;
   /** Builds the lists and tables that the report folds, and that the terminal shows only with `--all`. */

@@ -9,6 +9,7 @@ import { design } from './commands/design';
 import { explain } from './commands/explain';
 import { importCluster } from './commands/import';
 import { lsp } from './commands/lsp';
+import { maintenance } from './commands/maintenance';
 import { network } from './commands/network';
 import { newCluster } from './commands/new';
 import { simulate } from './commands/simulate';
@@ -29,6 +30,7 @@ export const commands: readonly Command[] = [
   why,
   compare,
   change,
+  maintenance,
   alerts,
   collect,
   explain,

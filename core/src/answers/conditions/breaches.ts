@@ -25,7 +25,7 @@ export type LossCondition = (typeof lossConditions)[number];
 export interface AfterLoss {
   readonly quorums: Quorums;
   /** True if the state rests on zones that no file names, so that a failure is only possible. */
-  readonly isGuess?: true;
+  readonly isGuess?: true | undefined;
   readonly service: Service;
   /**
    * Whether TiFlash answers queries. `if-apart` means yes, assuming that its replicas were set with LOCATION LABELS, so

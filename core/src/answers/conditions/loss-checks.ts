@@ -110,7 +110,7 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
       (unknownBreach.cause === 'unknown-cores' ? { sources: ['hardware'] } : locationAssumption(cluster));
     const rests = [
       ...(missingFact && what !== 'quorums' && what !== 'repair' ? [missingFact] : []),
-      ...assumptionsOf(cluster, what, losses),
+      ...lossAssumptions(cluster, what, losses),
       ...labelAssumptions,
     ];
     const [worst] = conditionBreaches;
@@ -175,10 +175,11 @@ function headlinesOf(breach: Breach, { survives, breaks }: WordedLoss): readonly
     : breaks(breach);
 }
 
-function assumptionsOf(
+/** Returns the assumptions on which one condition rests for these losses. */
+export function lossAssumptions(
   cluster: Description,
   what: LossCondition,
-  losses: readonly WordedLoss[],
+  losses: readonly Pick<WordedLoss, 'after'>[],
 ): Assumption[] {
   switch (what) {
     case 'quorums':

@@ -92,7 +92,7 @@ export const downInGuessedZones = remembered(
 export function lossInAnyZones(model: SurvivalModel, failed: readonly FailureDomain[]) {
   const silent = downInGuessedZones(model);
   if (silent === 0) return undefined;
-  const { cluster, byRole, down, placed } = model;
+  const { byRole, down, placed } = model;
   const all = byRole.stores.length;
   const storesIn = (isWide: boolean) =>
     failed.flatMap((one) => (coversZones(one) === isWide ? one.stores : []));
@@ -100,21 +100,45 @@ export function lossInAnyZones(model: SurvivalModel, failed: readonly FailureDom
   // Some zone has at most its share of the named stores.
   const count = inZones + Math.ceil((named * (all - inZones)) / all);
   const chances = chancesInAnyZones(all, count, placed);
-  const zones = Math.max(1, scheduledZoneCount(cluster.demand.subject.cluster));
-  const spareZones = Math.max(1, Math.floor(spareMembers(placed) / Math.ceil(placed / zones)));
-  const fewest = Math.max(inZones, named);
-  const range = {
-    low: rangeForAnyPlacement(fewest, all, placed).low,
-    high: rangeForAnyPlacement(count, all, placed).high,
-  };
-  // A running cluster can be uneven, so all stores that are down may share a zone.
-  const harms = range.low > 0 || fewest > Math.max(silent, spareZones * Math.ceil(all / zones));
+  const { range, harms, spareZones } = rangeInAnyZones(model, Math.max(inZones, named), count, silent);
   return {
     damage: { chances, range, shares: sharesOf(chances, model), most: Math.min(count, placed) },
     harms,
     kindHarms: harms || (spareZones === 1 && count > down.size),
   };
 }
+
+/**
+ * Returns the range of the offline share if between `fewest` and `most` stores are lost. `harms` says that no zones can
+ * prevent an outage. `silent` of the stores are down already.
+ */
+export function rangeInAnyZones(
+  { cluster, byRole, placed }: SurvivalModel,
+  fewest: number,
+  most: number,
+  silent: number,
+) {
+  const all = byRole.stores.length;
+  const zones = Math.max(1, scheduledZoneCount(cluster.demand.subject.cluster));
+  const spareZones = Math.max(1, Math.floor(spareMembers(placed) / Math.ceil(placed / zones)));
+  const range = {
+    low: rangeForAnyPlacement(fewest, all, placed).low,
+    high: rangeForAnyPlacement(most, all, placed).high,
+  };
+  // A running cluster can be uneven, so all stores that are down may share a zone.
+  const harms = range.low > 0 || fewest > Math.max(silent, spareZones * Math.ceil(all / zones));
+  return { range, harms, spareZones };
+}
+
+/** Returns true if PD places by zone, and neither a list of Pods nor saved Regions show which stores share one. */
+export const storesInGuessedZones = remembered(({ cluster, byRole, copysets, placed }: SurvivalModel) => {
+  const guessed = new Set(podsWithAssumedZone(cluster.demand.subject.cluster).map(({ id }) => id));
+  return (
+    !copysets &&
+    byRole.stores.length > placed &&
+    byRole.stores.some(({ id, labels }) => guessed.has(id) && labels.some(({ key }) => isZoneLevel(key)))
+  );
+});
 
 /** Replaces the figures of a loss that rest on the guess. */
 export function inAnyZones<Damage extends { readonly service: Service }>(

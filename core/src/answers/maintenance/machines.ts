@@ -19,8 +19,15 @@ function keyOf({ address, machine, kubernetesNode, id }: Node): string {
   return address !== undefined ? machine : kubernetesNode ? `node ${kubernetesNode}` : `pod ${id}`;
 }
 
-/** Returns the machines of the `stopped` nodes, in the order of the files. `all` has every node that runs. */
-export function machinesOf(stopped: readonly Node[], all: readonly Node[]): Machine[] {
+/**
+ * Returns the machines of the `stopped` nodes, in the order of the files. `all` has every node that runs. The user has
+ * named the `singled` nodes themselves, and not their machines.
+ */
+export function machinesOf(
+  stopped: readonly Node[],
+  all: readonly Node[],
+  singled: ReadonlySet<Node> = new Set(),
+): Machine[] {
   const running = groupBy(all, keyOf);
   return [...groupBy(stopped, keyOf)].map(([key, nodes]) => {
     const [{ address, kubernetesNode, machineName }] = nodes;
@@ -28,7 +35,7 @@ export function machinesOf(stopped: readonly Node[], all: readonly Node[]): Mach
       name: kubernetesNode ?? machineName,
       kind: address !== undefined ? 'machine' : kubernetesNode ? 'node' : 'pod',
       nodes,
-      isWhole: nodes.length === running.get(key)?.length,
+      isWhole: nodes.length === running.get(key)?.length && !nodes.some((node) => singled.has(node)),
     };
   });
 }

@@ -32,7 +32,7 @@ export interface Precautions {
 }
 
 export function precautionsOf({ cluster, forMs, waves }: Work): Precautions {
-  const fromMs = cluster.view.config.schedule.maxStoreDownTimeMs;
+  const fromMs = cluster.view.config.schedule.maxStoreDownMs;
   const stopsStores = waves.some(({ machines }) => machines.some(({ nodes }) => nodes.some(holdsRegions)));
   const toMs = stopsStores ? longerDownTimeMs(forMs, fromMs) : undefined;
   const written = cluster.source.cluster;

@@ -1,7 +1,7 @@
 /** Turns "1 Regions are" into "1 Region is", so that a message with a count needs no second English template. */
 
 const countedNoun =
-  /\{(\w+)\}( (?:other |more |new )?(?:Region|store|node|machine|replica|voter|peer|leader|member|Pod|zone|month|day|setting|table|row|file))s\b( are\b| have\b)?/g;
+  /\{(\w+)\}( (?:other |more |new )?(?:Region|store|node|machine|replica|voter|peer|leader|member|Pod|zone|month|day|setting|table|row|file|wave))s\b( are\b| have\b)?/g;
 
 const singularVerbs: Readonly<Record<string, string>> = { ' are': ' is', ' have': ' has' };
 

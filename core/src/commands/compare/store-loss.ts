@@ -2,8 +2,6 @@
 
 import type { SelfRepair } from '../../answers/judge/self-repair';
 import { formatIn, type Language, message, tr } from '../../base/messages/message';
-import { sitesOf, voterAvailabilityOf } from '../../engines/placement/dr-auto-sync/sites';
-import type { Description } from '../../model/description/describe';
 import { levelWord } from '../../model/results/names';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import { markedValue } from '../../present/summaries/parts';
@@ -41,32 +39,6 @@ export function repairFigures(
     return { level, status, effect: markedValue(status, words).text } as const;
   });
   return { canRepair: repair.store !== 'blocked', repairs };
-}
-
-/**
- * Returns whether PD keeps DR auto-sync in `sync` after the loss of any one store. Undefined if that mode is off, or
- * if it cannot be in `sync` with all stores.
- */
-export function staysSynchronous({ requests, view, rules: ruleSet }: Description): boolean | undefined {
-  const config = requests.drAutoSync;
-  if (config === undefined) return undefined;
-  const rules = ruleSet?.rules ?? [];
-  // If no file has the rules that divide the replicas between the sites, the settings say how they are meant to be.
-  const drCountsByRules =
-    view.profile.drCountsByRules &&
-    rules.some(({ labelConstraints }) => labelConstraints.some(({ key }) => key === config.labelKey));
-  const settings = { config, rules, profile: { ...view.profile, drCountsByRules } };
-  // Without a dump the stores have no Regions yet, and PD would take them for stores of learners.
-  const stores = view.stores.map((store) => ({ ...store, regionCount: store.regionCount || 1 }));
-  const sites = sitesOf(stores, config, view.nowMs);
-  if (!voterAvailabilityOf(sites, settings).canSync) return undefined;
-  return (['dr', 'primary'] as const).every((name) => {
-    const { up, down } = sites[name];
-    return up.every((lost) => {
-      const site = { up: up.filter((store) => store !== lost), down: [...down, lost] };
-      return voterAvailabilityOf({ ...sites, [name]: site }, settings).canSync;
-    });
-  });
 }
 
 type Replicating = Pick<ComparedOption, 'staysSynchronous'>;

@@ -54,6 +54,8 @@ interface Options {
   readonly isAboutFailures?: true;
   /** True for `why`, which can answer from dumps alone, and asks for what it lacks in its own next steps. */
   readonly isWhy?: true;
+  /** True if saved output of `pd-ctl` may stand in for a topology, as it always may for `why`. */
+  readonly readsDumpsAlone?: true;
 }
 
 interface Answered {
@@ -126,7 +128,7 @@ export function withPasted<T extends object>(
   // If a file already describes a cluster, the pasted output only adds its running state. The cheap tests come first.
   if (files.some(isPlainTopology)) return runBesideTopology();
   const hasPaste = namedFiles.some(({ text }) => looksPasted(text));
-  const nodeDumps = options.isWhy ? dumpsWithNodes(files) : [];
+  const nodeDumps = options.isWhy || options.readsDumpsAlone ? dumpsWithNodes(files) : [];
   if (!hasPaste && nodeDumps.length === 0) return command(files);
   // `state` flags a dump.
   if (files.some((file) => !file.state && holdsClusters(kindOf(file)))) return runBesideTopology();

@@ -1,6 +1,6 @@
 /** Builds the rows of the side bar's tree for a cluster: its failure domains, machines, Pods and scenarios. */
 
-import { type TakeDown, takeDownLines } from '../../answers/survive/take-down';
+import { type TakeDown, takeDownLines } from '../../answers/maintenance/take-down';
 import { groupBy } from '../../base/collections/maps';
 import { roleName } from '../../base/facts/roles';
 import { formatIn, type Language, tr, translate } from '../../base/messages/message';

@@ -138,14 +138,19 @@ export interface LoadAfter {
   readonly possiblyOverloadedRoles: readonly Role[];
 }
 
-/** Returns the load on the hard limits without the `lost` nodes. The `possiblyLost` nodes have no known location, and may be lost too. */
+/**
+ * Returns the load on the hard limits without the `lost` nodes. The `possiblyLost` nodes have no known location, and may be
+ * lost too. PD rebuilds no replica of the lost nodes that are `returning`.
+ */
 export function loadAfter(
   cluster: Description,
   lost: ReadonlySet<Node>,
   possiblyLost: ReadonlySet<Node>,
+  returning?: ReadonlySet<Node>,
 ): LoadAfter {
   const overloadedRolesIn = (one: Description) => {
-    const usages = possiblyLost.size === 0 ? [] : hardUsagesWithout(one, new Set([...lost, ...possiblyLost]));
+    const usages =
+      possiblyLost.size === 0 ? [] : hardUsagesWithout(one, new Set([...lost, ...possiblyLost]), returning);
     return [...new Set(usages.flatMap(({ use, component }) => (use > 1 ? roleOf(component) : [])))].filter(
       (role) => [...possiblyLost].some((node) => node.role === role),
     );
@@ -154,7 +159,7 @@ export function loadAfter(
     busy: busiestFirst(
       withStandings(cluster, (one) => {
         const causeOf = causeReader(one, () => one.nodes.filter((node) => !lost.has(node)));
-        return hardUsagesWithout(one, lost).flatMap((usage) =>
+        return hardUsagesWithout(one, lost, returning).flatMap((usage) =>
           overloadsByScope(usage).map((part) => ({ ...part, ...(lost.size > 0 && causeOf(usage, part)) })),
         );
       }),
@@ -222,17 +227,22 @@ export function guessOf(cluster: Description, load: GuessedLoad): Guess {
   return { load, ...(isProbable && { isProbable }) };
 }
 
-/** Returns the use of the hard limits without the `lost` nodes. */
-export function hardUsagesWithout(cluster: Description, lost: ReadonlySet<Node>): readonly Usage[] {
+/** Returns the use of the hard limits without the `lost` nodes. `returning` is as for `loadAfter`. */
+export function hardUsagesWithout(
+  cluster: Description,
+  lost: ReadonlySet<Node>,
+  returning?: ReadonlySet<Node>,
+): readonly Usage[] {
   if (!usagesWithAllNodes(cluster).some(isHardLimit)) return [];
   const key = [...lost]
-    .map(({ role, id }) => `${role} ${id}`)
+    .map((node) => `${node.role} ${node.id}${returning?.has(node) ? ' returns' : ''}`)
     .sort()
     .join();
   return cached(usageCache(cluster), key, () =>
     servingLoad(
       cluster,
       cluster.nodes.filter((node) => !lost.has(node)),
+      (node) => (returning?.has(node) || settingAgainstRepair(cluster) ? 0 : 1),
     ).filter(isHardLimit),
   );
 }

@@ -26,6 +26,8 @@ export interface MaintenanceResult extends Warned, Remarked {
   /** The machines that are down already. They are in no wave. */
   readonly down: readonly string[];
   readonly totalMs: number;
+  /** The steps that settle what the files leave open. */
+  readonly next: readonly NextStep[];
   readonly assumptions: readonly Words[];
 }
 

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert';
+import { judgingTakeDowns } from '#core/answers/maintenance/take-down';
 import { judgingObjectives } from '#core/answers/objectives/objectives';
 import { simulating } from '#core/answers/simulate/simulate';
 import { safetyQuestion } from '#core/answers/survive/question';
 import { surviving } from '#core/answers/survive/survive';
-import { judgingTakeDowns } from '#core/answers/survive/take-down';
 import { whyCluster } from '#core/answers/why/why';
 import { render } from '#core/base/messages/message';
 import type { Result } from '#core/base/result';

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { staysSynchronous } from '#core/commands/compare/store-loss';
+import { staysSynchronous } from '#core/answers/judge/planned/synchrony';
 import { compare } from '#core/index';
 import { composeScreen } from '#core/present/screen';
 import { compareSummary } from '#core/present/summaries/compare/summary';

@@ -4,7 +4,7 @@ import { whySummary } from '#core/present';
 import { readClusterVersionFlag } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
-import { readForWhy } from '../files/why-input';
+import { readWithState } from '../files/state-input';
 import { allFlag, clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
 import { pdFlags } from '../live/flags';
 import { printAnswer } from '../output/print-answer';
@@ -92,7 +92,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (isRefusal(versionOption)) return versionOption;
   const today = readTodayFlag(call);
   if (isRefusal(today)) return today;
-  const input = await readForWhy(call);
+  const input = await readWithState(call, 'why');
   if (isRefusal(input)) return input;
   const answer = answerWhy(input.files, {
     language,

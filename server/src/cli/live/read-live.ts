@@ -1,4 +1,4 @@
-/** This module implements `import --pd URL --prometheus URL`, and asks PD for `why --pd URL`. */
+/** This module implements `import --pd URL --prometheus URL`, and asks PD for `why` and `maintenance`. */
 
 import { message, render } from '#core/base';
 import {
@@ -39,11 +39,11 @@ const maxCertificateBytes = 8 * 2 ** 20;
 export async function readLive(
   call: LiveCall,
   files: readonly InputFile[],
-  command: 'import' | 'why' = 'import',
+  command: 'import' | 'why' | 'maintenance' = 'import',
 ): Promise<NonNullable<ImportResult>> {
   const { flags, language, terminal } = call;
   try {
-    checkFlagDependencies(flags, command === 'why' ? pdDependencies : importDependencies);
+    checkFlagDependencies(flags, command === 'import' ? importDependencies : pdDependencies);
     const [pd, prometheus] = (['pd', 'prometheus'] as const).map((flag) => {
       const text = flags.text(flag);
       const endpoint = text === undefined ? undefined : readEndpoint(flag, text, terminal.env);

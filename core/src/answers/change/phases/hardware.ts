@@ -16,7 +16,7 @@ import { machineOf } from '../../../model/sizing/components';
 import { stopForWork } from '../../actions/processes';
 import { breachesOf } from '../../conditions/breaches';
 import { withGuessNamed } from '../../conditions/guesses';
-import { afterMachineLoss } from '../../survive/take-down';
+import { afterNamedLoss } from '../../judge/losses';
 import { describeNow } from '../judge/survival';
 import { allHealthy, type Phase, type RefusalKind, type Runbook, type StepKind } from '../runbook';
 import { takeWantedCapacities } from './server-settings';
@@ -199,7 +199,8 @@ function addRestartStep(runbook: Runbook, changes: readonly [HardwareChange, ...
 /** Asks the judge about a machine with several nodes. They stop together, and the simulation restarts them in turn. */
 function judgeSharedMachine(runbook: Runbook, machine: string, { at }: HardwareChange): void {
   const description = describeNow(runbook);
-  const after = afterMachineLoss(description, machine);
+  const nodes = description.nodes.filter(({ machineName }) => machineName === machine);
+  const after = afterNamedLoss(description, [{ path: `machine=${machine}`, nodes, possibleNodes: [] }]);
   for (const { what, status, why, guess } of after === undefined ? [] : breachesOf(description, after)) {
     if (what === 'quorums' && status === 'failed') runbook.refuse(costsQuorum, machine, { machine, why }, at);
     // The machine comes back, so nothing needs a repair.

@@ -81,6 +81,33 @@ export function outageRoomOf(cluster: Description): Unrendered<OutageRoom> | und
   return { level, fullMs, earliestMs, sentence };
 }
 
+/**
+ * Returns a test for whether the kept log fills a disk while some stores are absent for `ms`. It gives the lowest estimate
+ * of the writes at which that happens. There is no test if the writes or the fill are unknown.
+ */
+export function logFillTestOf(
+  cluster: Description,
+  ms: number,
+): ((absent: ReadonlySet<Node>) => End | undefined) | undefined {
+  if (!knowsWrites(cluster) || !knowsFill({ cluster })) return undefined;
+  const [shareOf, costs] = [replicaShares(cluster), new Costs(cluster)];
+  const growths = (['low', 'mid'] as const).map((end) => ({
+    end,
+    growth: growthOf(cluster, costs, end)(ms),
+  }));
+  return (absent) => {
+    const disks = remainingDisks(cluster, absent, shareOf).filter((disk) => !isFull(cluster, disk));
+    const missed = Math.min(1, sum([...absent].map(shareOf)));
+    const fills = (growth: Growth) => disksAfter(disks, missed, growth).some((disk) => isFull(cluster, disk));
+    return growths.find(({ growth }) => fills(growth) && !fills({ ...growth, logBytes: 0 }))?.end;
+  };
+}
+
+/** A TiKV without a reserve writes until nothing is left. */
+function isFull(cluster: Description, disk: RemainingDisk): boolean {
+  return disk.availableBytes <= 0 || refusesWritesWith(cluster, disk);
+}
+
 /** Prints a limit in whole minutes, hours or days, rounded down. */
 function printRoundedDown(ms: number): Message {
   const unitMs = ms < 2 * hourMs ? 60_000 : ms < 72 * hourMs ? hourMs : 24 * hourMs;
@@ -162,10 +189,8 @@ function msUntilFull(
   missed: number,
   growthAfter: (ms: number) => Growth,
 ): number | undefined {
-  // A TiKV without a reserve writes until nothing is left.
-  const isFull = (disk: RemainingDisk) => disk.availableBytes <= 0 || refusesWritesWith(cluster, disk);
   const isFullAfter = (minutes: number) =>
-    disksAfter(disks, missed, growthAfter(minutes * 60_000)).some(isFull);
+    disksAfter(disks, missed, growthAfter(minutes * 60_000)).some((disk) => isFull(cluster, disk));
   const minutes = isFullAfter(longestOutageMinutes)
     ? fewest(isFullAfter, 24 * 60, longestOutageMinutes)
     : undefined;

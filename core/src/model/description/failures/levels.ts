@@ -23,6 +23,8 @@ export interface FailureDomain extends Members {
    * the guess locates none of `possibleMembers`.
    */
   readonly likely?: FailureDomain;
+  /** Set for a planned stop: the nodes that return before PD rebuilds their replicas. */
+  readonly returning?: ReadonlySet<Node>;
 }
 
 export interface FailureLevel {

@@ -60,4 +60,7 @@ export type ConditionName =
   | 'symptoms'
   | 'limits'
   | 'sources'
-  | 'waits';
+  | 'waits'
+  | 'changefeeds'
+  | 'synchrony'
+  | 'leader-moves';

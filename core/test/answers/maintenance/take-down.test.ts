@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
+import { judgingTakeDowns } from '#core/answers/maintenance/take-down';
 import { lossOutcome } from '#core/answers/simulate/outcome';
-import { judgingTakeDowns } from '#core/answers/survive/take-down';
 import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';
 import { analyse } from '#core/check/analyse';
@@ -111,7 +111,7 @@ describe('“Can I take this down now?”', () => {
       pods,
       'store=s-tikv-0',
       's-tikv-3',
-      /^unknown: .*only assumed/,
+      /^unknown: .*only if the TiKV Pods that are off run in one zone/,
     ],
   ] as const)
     it(what, () => {

@@ -1,0 +1,137 @@
+/** Computes the state of a cluster while some nodes are stopped on purpose. `stopBreachesOf` gives the marks. */
+
+import { lazyFields, withFields } from '../../../base/collections/lazy-fields';
+import { remembered } from '../../../base/collections/remembered';
+import { sum } from '../../../base/collections/sum';
+import { spareMembers } from '../../../base/facts/majority';
+import { message, tr } from '../../../base/messages/message';
+import { guessedLoadIn } from '../../../model/capacity/guesses';
+import { hardUsagesWithout } from '../../../model/capacity/serving-load';
+import type { FailedDomain } from '../../../model/description/failures/failed-domain';
+import { type FailureDomain, toFailureDomain } from '../../../model/description/failures/levels';
+import type { Node } from '../../../model/description/nodes';
+import type { Wave } from '../../../model/results/maintenance-result';
+import { roleOf } from '../../../model/sizing/components';
+import type { AfterLoss, Quorums } from '../../conditions/breaches';
+import type { AfterStop } from '../../conditions/stop-breaches';
+import { afterLoss, allServed, type Models } from '../after-loss';
+import { companionLosses } from '../companions';
+import { sharesOf } from '../copies/shares';
+import { nodesLost } from '../damage';
+import { chancesInAnyZones, rangeInAnyZones, storesInGuessedZones } from '../guessed-zones';
+import type { SurvivalModel } from '../model';
+import { lagOf } from './lagging-peers';
+import { syncTestOf } from './synchrony';
+
+const inOneZone = tr('the TiKV Pods that are off run in one zone');
+
+/** Returns the nodes of a stop in the form that the judge takes. */
+export function stopDomainOf([{ byRole }]: Models, stopped: FailedDomain): FailureDomain {
+  return { ...toFailureDomain(byRole, stopped), returning: new Set(stopped.nodes) };
+}
+
+/** Returns the quorums, the service and the load without the nodes of `domain`. Equivalent stops share the result. */
+export function lossByStop(models: Models, domain: FailureDomain): AfterLoss {
+  const failed = [domain];
+  const after = afterLoss(models, failed, [failed], true);
+  const quorums = quorumsInAnyZones(models[0], domain);
+  return quorums ? withFields(after, { quorums, isGuess: undefined }) : after;
+}
+
+/** Returns the whole state during a stop. `loss` is `lossByStop` for its domain, or for an equivalent one. The `down` nodes are down already. */
+export function afterStop(
+  models: Models,
+  stopped: FailedDomain,
+  domain: FailureDomain,
+  loss: AfterLoss,
+  down: ReadonlySet<Node>,
+): AfterStop {
+  const [main] = models;
+  const { cluster } = main;
+  const lag = lagOf(main);
+  const behindShare = lag?.offlineWithout(domain.stores) ?? 0;
+  const staysInSync = syncTestOf(cluster);
+  const { returning = new Set<Node>() } = domain;
+  const roles = new Set<string>(stopped.nodes.map(({ role }) => role));
+  const hasCompanion = ['ticdc', 'monitoring', 'alertmanager'].some((role) => roles.has(role));
+  const off = () => ({ ...stopped, nodes: [...down, ...stopped.nodes] });
+  return withFields(
+    {
+      loss:
+        behindShare > 0
+          ? withFields(loss, { quorums: { ...loss.quorums, offline: loss.quorums.offline + behindShare } })
+          : loss,
+      behind: behindShare > 0 ? (lag?.stores.filter((node) => !returning.has(node)) ?? []) : [],
+      leavesSync: staysInSync !== undefined && !staysInSync((node) => returning.has(node) || down.has(node)),
+      pinsLeaders: models.some((model) => pinsLeaders(model, domain)),
+      companions: hasCompanion
+        ? companionLosses(cluster.nodes, [off()], true).filter(({ role }) => roles.has(role))
+        : [],
+    },
+    lazyFields({
+      unavailable: () => behindShare + offlineShareOf(models, domain, loss),
+      cpu: () => cpuDuring(main, domain),
+    }),
+  );
+}
+
+/** Returns the fraction of all Regions without a majority. The quorums of a loss describe only its worst class of data. */
+function offlineShareOf(models: Models, domain: FailureDomain, { quorums }: AfterLoss): number {
+  if (models.length === 1 || quorums.offline === 0) return quorums.offline;
+  const shares = models.map((model) => model.dataClass.share * lossByStop([model], domain).quorums.offline);
+  return sum(shares) / sum(models.map(({ dataClass }) => dataClass.share));
+}
+
+/** Returns the quorums by counts alone, if only a guess says in which zones the stopped stores are. */
+function quorumsInAnyZones(model: SurvivalModel, { stores }: FailureDomain): Quorums | undefined {
+  const { byRole, down, placed } = model;
+  if (stores.length === 0 || !storesInGuessedZones(model)) return undefined;
+  const count = new Set([...down, ...stores]).size;
+  if (count <= spareMembers(placed)) return undefined;
+  const { range, harms } = rangeInAnyZones(model, count, count, 0);
+  const { unavailable } = sharesOf(chancesInAnyZones(byRole.stores.length, count, placed), model);
+  return {
+    ...allServed,
+    maxOffline: range.high,
+    ...(harms ? { offline: unavailable } : { onlyIf: message(inOneZone) }),
+  };
+}
+
+/** Returns true if the rules let no other voter lead the Regions that a stopped store leads. */
+function pinsLeaders(model: SurvivalModel, { stores }: FailureDomain): boolean {
+  const leading = leadingPartsOf(model);
+  if (leading === undefined || !leading.some(({ members }) => stores.some((store) => members.has(store))))
+    return false;
+  const stopped = new Set([...model.down, ...stores]);
+  return (
+    sum(leading.map(({ placed }) => placed)) === 1 ||
+    leading.every(({ members }) => [...members].every((store) => stopped.has(store)))
+  );
+}
+
+/** Returns the rules whose voters may lead. Undefined if that is all voters. */
+const leadingPartsOf = remembered(({ ruleParts }: SurvivalModel) =>
+  ruleParts.some(({ rule }) => rule.role === 'follower')
+    ? ruleParts.filter(({ rule }) => rule.role === 'leader' || rule.role === 'voter')
+    : undefined,
+);
+
+/** Returns the busiest CPU among the roles whose use rises. */
+function cpuDuring(model: SurvivalModel, domain: FailureDomain): Wave['cpu'] {
+  const { cluster } = model;
+  const before = hardUsagesWithout(cluster, nodesLost(model, []).lost);
+  const [busiest] = hardUsagesWithout(cluster, nodesLost(model, [domain]).lost, domain.returning)
+    .flatMap(({ component, resource, use }) => {
+      const same = before.find((one) => one.component === component && one.resource === resource);
+      return resource === 'cpu' && same && use > same.use + 1e-6 ? { component, use, before: same.use } : [];
+    })
+    .sort((a, b) => b.use - a.use);
+  return (
+    busiest && {
+      role: roleOf(busiest.component),
+      at: busiest.use,
+      before: busiest.before,
+      ...(guessedLoadIn(cluster, 'cpu', busiest.component) && { isGuess: true }),
+    }
+  );
+}

@@ -1,0 +1,57 @@
+/** Counts the Regions that lose their majority only because a peer on a running store is pending or down. */
+
+import { remembered } from '../../../base/collections/remembered';
+import type { Region } from '../../../engines/placement/model/region';
+import type { Node } from '../../../model/description/nodes';
+import { CopysetBuilder } from '../copies/copyset-builder';
+import { Copysets } from '../copies/copysets';
+import type { SurvivalModel } from '../model';
+
+export interface Lag {
+  /** The running stores that have a pending or down peer. */
+  readonly stores: readonly Node[];
+  /** Returns the fraction of all Regions that only their lag takes offline without the stores at these indexes. */
+  readonly offlineWithout: (stopped: readonly number[]) => number;
+}
+
+/**
+ * Returns undefined unless saved Regions show such a peer. It cannot acknowledge a write, so it does not count for a
+ * majority. Source: tikv/tikv components/raftstore/src/store/peer.rs, collect_pending_peers.
+ */
+export const lagOf = remembered(({ cluster, byRole, down }: SurvivalModel): Lag | undefined => {
+  const { regions, storeById, data } = cluster;
+  if (regions === undefined) return undefined;
+  const indexes = new Map(byRole.stores.map((node, index) => [node, index]));
+  const [withLag, withoutLag] = [new CopysetBuilder(), new CopysetBuilder()];
+  const behind = new Set<Node>();
+  let [row, count] = [0, 0];
+  for (const region of regions.all()) {
+    const firstPeer = regions.columns.starts[row++] ?? 0;
+    if (region.pendingPeers.length + region.downPeers.length === 0) continue;
+    for (const [offset, { id, storeId }] of region.peers.entries()) {
+      const node = storeById.get(storeId)?.node;
+      const store = (node && indexes.get(node)) ?? -1;
+      const role = regions.columns.roles[firstPeer + offset] ?? 0;
+      const lags = isBehind(region, id);
+      if (lags && node && store >= 0 && !down.has(store)) behind.add(node);
+      withLag.addPeer(lags ? -1 : store, role);
+      withoutLag.addPeer(store, role);
+    }
+    withLag.finishRegion();
+    withoutLag.finishRegion();
+    count++;
+  }
+  if (behind.size === 0) return undefined;
+  const countedBy = (builder: CopysetBuilder) => new Copysets(builder.columns(0), indexes.size, down);
+  const [lagging, caughtUp] = [countedBy(withLag), countedBy(withoutLag)];
+  const share = count / (regions.isWhole ? regions.count : Math.max(regions.count, data.regions));
+  return {
+    stores: [...behind],
+    offlineWithout: (stopped) =>
+      share * (lagging.count([stopped]).unavailable - caughtUp.count([stopped]).unavailable),
+  };
+});
+
+function isBehind({ pendingPeers, downPeers }: Region, peerId: number): boolean {
+  return pendingPeers.includes(peerId) || downPeers.some((peer) => peer.peerId === peerId);
+}

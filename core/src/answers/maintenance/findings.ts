@@ -1,0 +1,91 @@
+/** Judges the machines that a user wants to stop, and packs them into waves. It words nothing but its doubts. */
+
+import { type Message, message, tr } from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
+import { asDeployed } from '../../input/cluster/as-running';
+import { podsWithAssumedZone } from '../../input/formats/operator/domains';
+import { stateGapOf } from '../../input/formats/pd/state-gap';
+import type { FailedDomain } from '../../model/description/failures/failed-domain';
+import type { MachineKind } from '../../model/results/maintenance-result';
+import type { ConditionName } from '../../model/results/outcome';
+import { wideDomains } from '../diagnosis/advice/whole-domains';
+import { type Machine, machinesOf } from './machines';
+import { singledNodes } from './named-parts';
+import type { Stop, StopJudge } from './stops';
+import { packingWaves } from './waves';
+
+const messages = {
+  missing: tr('the files lack {missing}'),
+  guessedPods: tr('no file shows which Pods run in which zone'),
+};
+
+export interface Findings {
+  readonly judge: StopJudge;
+  /** The parts that the user names. Empty if every machine stops. */
+  readonly named: readonly FailedDomain[];
+  /** The machines that should stop and are running. */
+  readonly machines: readonly Machine[];
+  readonly kind: MachineKind;
+  /** The names of those that are down already. */
+  readonly down: readonly string[];
+  /** The stop of all named parts at once. */
+  readonly together: Stop | undefined;
+  readonly waves: readonly Stop[];
+  /** The stop of each machine that is unsafe even alone. */
+  readonly blocked: readonly Stop[];
+  readonly doubt: Doubt | undefined;
+}
+
+/** A reason why no stop can be called safe, as a clause. */
+export interface Doubt {
+  readonly what: ConditionName;
+  readonly why: Message;
+}
+
+/** Returns the findings, yielding every few milliseconds. The `failed` domains are down already. */
+export function* findingWaves(
+  judge: StopJudge,
+  named: readonly FailedDomain[],
+  failed: readonly FailedDomain[],
+): Generator<void, Findings> {
+  const { nodes } = judge.cluster;
+  const wanted = new Set(named.length > 0 ? named.flatMap((domain) => domain.nodes) : nodes);
+  const running = nodes.filter((node) => !judge.down.has(node));
+  const machines = machinesOf(
+    running.filter((node) => wanted.has(node)),
+    running,
+    singledNodes(named),
+  );
+  const all = machinesOf([...wanted], nodes);
+  const names = new Set(machines.map(({ name }) => name));
+  const possibleNodes = named.flatMap((domain) => domain.possibleNodes).filter((node) => !wanted.has(node));
+  const together = named.length > 0 ? yield* judge.judging(machines, possibleNodes) : undefined;
+  const each = yield* judge.judgingEach(machines);
+  const alone = machines.flatMap((machine) => {
+    const stop = each.get(machine);
+    return stop ? [[machine, stop] as const] : [];
+  });
+  return {
+    judge,
+    named,
+    machines,
+    kind: all.every(({ kind }) => kind === all[0]?.kind) ? (all[0]?.kind ?? 'machine') : 'machine',
+    down: all.flatMap(({ name }) => (names.has(name) ? [] : name)),
+    together,
+    waves: yield* packingWaves(judge, new Map(alone.filter(([, { status }]) => status !== 'failed'))),
+    blocked: alone.flatMap(([, stop]) => (stop.status === 'failed' ? stop : [])),
+    doubt: doubtOf(judge, [...named, ...failed]),
+  };
+}
+
+/** Returns what the files leave open about the cluster as a whole, or about the nodes in these domains. */
+export function doubtOf({ cluster, models }: StopJudge, domains: readonly FailedDomain[]): Doubt | undefined {
+  const missing = models[0].byRole.stores.length === 0 ? ['TiKV'] : cluster.missing;
+  if (missing.length > 0)
+    return { what: 'nodes', why: message(messages.missing, { missing: listOf(missing) }) };
+  const gap = stateGapOf(asDeployed(cluster.source.cluster));
+  if (gap !== undefined) return { what: 'states', why: gap };
+  const isGuess =
+    wideDomains(domains).length > 0 && podsWithAssumedZone(cluster.demand.subject.cluster).length > 0;
+  return isGuess ? { what: 'zones', why: message(messages.guessedPods) } : undefined;
+}

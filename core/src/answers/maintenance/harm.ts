@@ -1,0 +1,107 @@
+/** Says why a stop is not safe, and what would make it safe. */
+
+import { majority, spareMembers } from '../../base/facts/majority';
+import { type Role, roleName } from '../../base/facts/roles';
+import { type Message, message, tr } from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
+import { listOf, paragraph } from '../../base/messages/punctuation';
+import { printShare } from '../../base/units/print';
+import type { Node } from '../../model/description/nodes';
+import type { StopBreach } from '../conditions/stop-breaches';
+import type { Stop, StopJudge } from './stops';
+
+const harms = {
+  both: tr('{share} of the Regions have a replica on both, and would be offline.'),
+  offline: tr('{share} of the Regions would lose their majority, and be offline.'),
+  ofPolicy: tr('{share} of the data under {names} would lose its majority, and be offline.'),
+  pd: tr('PD needs {needed} of its {count} members, and would keep {left}. The whole cluster would stop.'),
+  onlyPd: tr('The cluster serves nothing without its only PD.'),
+  noServer: tr('No {role} would be left for the applications.'),
+  meanwhile: tr('During the stop, {why}.'),
+  always: tr('Even without a stop, {why}.'),
+};
+
+const causes = {
+  down: tr('Their replicas on {stores} are down already.'),
+  behind: tr('Their replicas on {stores} have not caught up yet.'),
+  noLabels: tr('PD has no location-labels, so any stores can hold replicas of the same Region.'),
+};
+
+const cures = {
+  bringBack: tr('Bring back {names} first.'),
+  bringBackStores: tr('Bring back {names} first, or wait until PD has rebuilt those replicas.'),
+  catchUp: tr('Wait until {names} has caught up. Then save the Regions, and ask again.'),
+  replicas: tr('Keep three replicas on three machines first.'),
+  labels: tr(
+    'Give the stores of each machine the same `host` label, and list it in location-labels. PD then spreads the replicas over three machines or more.',
+  ),
+  pd: tr('Run three PD members on three machines first.'),
+  add: tr('Add a {role} on another machine first.'),
+  load: tr('Add nodes first, or choose a time with less load.'),
+  space: tr('Free some space on the full disks first, or grow them.'),
+  shorter: tr('Make the stop shorter, or grow the disks first.'),
+};
+
+const namesOf = (nodes: readonly Node[]) =>
+  abbreviatedList(
+    nodes.map(({ name }) => name),
+    3,
+  );
+const downIn = ({ down }: StopJudge, role: Role) => [...down].filter((node) => node.role === role);
+
+/** Returns what a breach would do, in whole sentences. */
+export function harmOf(judge: StopJudge, stop: Stop, { what, status, cause, why }: StopBreach): Message {
+  if (what === 'writes') return message(harms.always, { why });
+  if (status !== 'failed') return message(harms.meanwhile, { why });
+  if (cause === 'offline') return paragraph([offlineSentence(judge, stop), ...offlineCause(judge, stop)]);
+  if (what === 'tidb' || what === 'tiproxy') return message(harms.noServer, { role: roleName(what) });
+  if (what !== 'pd') return message(harms.meanwhile, { why });
+  const members = judge.models[0].byRole.pd;
+  const stopped = new Set(stop.machines.flatMap(({ nodes }) => nodes));
+  const left = members.filter((node) => !stopped.has(node) && !judge.down.has(node)).length;
+  const count = members.length;
+  return count === 1 ? message(harms.onlyPd) : message(harms.pd, { count, left, needed: majority(count) });
+}
+
+function offlineSentence(judge: StopJudge, { machines, after }: Stop): Message {
+  const { offline, under = [] } = after.loss.quorums;
+  const share = printShare(offline);
+  if (under.length > 0) return message(harms.ofPolicy, { share, names: listOf(under) });
+  const isPair =
+    machines.length === 2 &&
+    machines.every(({ nodes }) => nodes.filter(({ role }) => role === 'tikv').length === 1) &&
+    spareMembers(judge.models[0].placed) === 1 &&
+    downIn(judge, 'tikv').length + after.behind.length === 0;
+  return message(isPair ? harms.both : harms.offline, { share });
+}
+
+function offlineCause(judge: StopJudge, { after }: Stop): Message[] {
+  const down = downIn(judge, 'tikv');
+  if (after.behind.length > 0) return [message(causes.behind, { stores: namesOf(after.behind) })];
+  if (down.length > 0) return [message(causes.down, { stores: namesOf(down) })];
+  const [{ ruleParts, byRole, placed }] = judge.models;
+  const lacksLabels = ruleParts.every(
+    ({ rule }) => rule.locationLabels.length + rule.labelConstraints.length === 0,
+  );
+  return lacksLabels && byRole.stores.length > placed && placed > 2 ? [message(causes.noLabels)] : [];
+}
+
+/** Returns what would let a machine stop that cannot stop even alone. */
+export function cureOf(judge: StopJudge, { machines, after }: Stop, { what, cause }: StopBreach): Message {
+  if (what === 'writes' || cause === 'unwritable') return message(cures.space);
+  if (what === 'disks') return message(cures.shorter);
+  if (what === 'pd' || what === 'tidb' || what === 'tiproxy') {
+    const down = downIn(judge, what);
+    if (down.length > 0) return message(cures.bringBack, { names: namesOf(down) });
+    return what === 'pd' ? message(cures.pd) : message(cures.add, { role: roleName(what) });
+  }
+  if (what !== 'quorums')
+    return message(after.loss.load.busy[0]?.resource === 'disk-space' ? cures.space : cures.load);
+  const down = downIn(judge, 'tikv');
+  if (after.behind.length > 0) return message(cures.catchUp, { names: namesOf(after.behind) });
+  if (down.length > 0) return message(cures.bringBackStores, { names: namesOf(down) });
+  const [{ byRole, placed }] = judge.models;
+  const stores = machines.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'tikv'));
+  const canSpread = placed > 2 && new Set(byRole.stores.map(({ machine }) => machine)).size > 2;
+  return message(stores.length > 1 && canSpread ? cures.labels : cures.replicas);
+}

@@ -1,0 +1,156 @@
+/** Answers the `maintenance` command: whether machines may be stopped on purpose, and in which waves. */
+
+import { sum } from '../../base/collections/sum';
+import { type Language, message, tr } from '../../base/messages/message';
+import { paragraph } from '../../base/messages/punctuation';
+import { rendered, type Unrendered, unpublished } from '../../base/messages/rendered';
+import { type Result, refused } from '../../base/result';
+import { printDuration } from '../../base/units/print';
+import { isMachineLevel } from '../../input/cluster/level-names';
+import type { Description } from '../../model/description/describe';
+import { domainOf } from '../../model/description/nodes';
+import { holdsRegions } from '../../model/description/stores';
+import type { BlockedMachine, MaintenanceResult, Wave } from '../../model/results/maintenance-result';
+import type { OutcomeStatus } from '../../model/results/outcome';
+import { locationStep } from '../diagnosis/advice/collect';
+import { commandTargetOf } from '../diagnosis/advice/command-target';
+import { whyNotComputable } from '../judge/computable';
+import { survivalClasses } from '../judge/data-classes';
+import { withOutageFirst } from '../judge/outage-first';
+import { assumptionsOf } from '../survive/assumptions';
+import { downDomains } from '../survive/question';
+import { type Findings, findingWaves } from './findings';
+import { cureOf, harmOf } from './harm';
+import { namedParts } from './named-parts';
+import { maintenanceOutcome } from './outcome';
+import { maintenanceRemarks } from './remarks';
+import { waveSteps } from './steps/steps';
+import { defaultStopMs, type Stop, StopJudge } from './stops';
+import { precautionsOf, type Work } from './work';
+
+export interface MaintenanceRequest {
+  readonly language: Language;
+  /** The parts that stop, in the syntax of `--fail`. The default is every machine. */
+  readonly stop?: readonly string[] | undefined;
+  /** The time that each machine stays off. */
+  readonly forMs?: number | undefined;
+  /** The failure domains that are down already. */
+  readonly down?: readonly string[] | undefined;
+}
+
+const messages = {
+  refusedRules: tr(
+    'No stop can be judged, because no store matches one of the placement rules.<cli> `regionwise check` names it.</cli>',
+  ),
+  waits: tr(
+    'Besides the stop itself, a wave with a store is assumed to take {stores}, and any other wave {others}. After heavy writes, a store needs longer to catch up.',
+  ),
+};
+
+/**
+ * The time for the checks, the moves of the leaders and the start. A store reports that it is busy for up to 5 minutes
+ * after its start (tikv/tikv, `min-pending-apply-region-count`).
+ */
+const waitsMs = { stores: 10 * 60_000, others: 2 * 60_000 };
+
+/** Returns the answer, yielding every few milliseconds. Unknown names and rules that cannot be judged are a problem. */
+export function* planningMaintenance(
+  cluster: Description,
+  { language, stop, forMs = defaultStopMs, down = [] }: MaintenanceRequest,
+): Generator<void, Result<MaintenanceResult>> {
+  const failed = downDomains(cluster, down);
+  if (!failed.ok) return failed;
+  const judge = StopJudge.of(cluster, failed.result, forMs);
+  if (judge === undefined) {
+    const problem = whyNotComputable(survivalClasses(cluster));
+    return problem ? { ok: false, problem } : refused(messages.refusedRules);
+  }
+  const named = stop === undefined ? undefined : namedParts(judge.cluster, stop);
+  if (named?.ok === false) return named;
+  const findings = yield* findingWaves(judge, named?.result ?? [], failed.result);
+  return {
+    ok: true,
+    result: rendered<MaintenanceResult>(withOutageFirst(resultOf(findings), cluster), language),
+  };
+}
+
+/** Returns the answer for a script. A mark that is worse for another reason, such as an unread file, proves nothing. */
+export function safetyFor(
+  own: OutcomeStatus,
+  shown: OutcomeStatus = own,
+): NonNullable<MaintenanceResult['together']>['answer'] {
+  if (shown === 'ok' || shown === 'warning') return 'safe';
+  return own === 'failed' && shown === 'failed' ? 'unsafe' : 'unknown';
+}
+
+function resultOf(findings: Findings): Unrendered<MaintenanceResult> {
+  const { judge, named, kind, down, together } = findings;
+  const { cluster, forMs } = judge;
+  const work: Work = {
+    cluster,
+    down: judge.down,
+    forMs,
+    waves: findings.waves.map(({ machines, after }) => ({ machines, pinsLeaders: after.pinsLeaders })),
+  };
+  const steps = waveSteps(work);
+  const waves = findings.waves.map((stop, index) => ({
+    ...waveOf(findings, stop),
+    steps: steps[index] ?? [],
+  }));
+  const outcome = maintenanceOutcome(findings);
+  const [main, ...others] = judge.models;
+  return {
+    schema: 'regionwise/maintenance/1',
+    cluster: cluster.name,
+    path: cluster.path,
+    outcome,
+    stop: named.map(({ path }) => path),
+    forMs,
+    kind,
+    together: together
+      ? { answer: safetyFor(outcome.status), unavailable: together.after.unavailable }
+      : null,
+    waves,
+    blocked: findings.blocked.flatMap((stop) => blockedMachineOf(judge, stop)),
+    down,
+    totalMs: sum(waves.map(({ ms }) => ms)),
+    next: kind === 'pod' ? [locationStep(commandTargetOf(cluster, []))] : [],
+    assumptions: [
+      message(messages.waits, {
+        stores: printDuration(waitsMs.stores),
+        others: printDuration(waitsMs.others),
+      }),
+      ...assumptionsOf({ main, others }),
+    ],
+    [unpublished]: maintenanceRemarks(findings, waves, precautionsOf(work)),
+  };
+}
+
+function waveOf({ judge, kind }: Findings, { machines, status, after }: Stop): Omit<Wave, 'steps'> {
+  const nodes = machines.flatMap((machine) => machine.nodes);
+  const stores = nodes.filter(({ role }) => role === 'tikv');
+  // Only a guess says where such a Pod runs.
+  const level = kind === 'pod' ? undefined : judge.cluster.levels.find((one) => !isMachineLevel(one));
+  const [value, otherValue] = new Set(
+    (stores.length > 0 ? stores : nodes).map((node) => level && domainOf(node, level)),
+  );
+  const isElsewhere = nodes.some((node) => level && (domainOf(node, level) ?? value) !== value);
+  return {
+    machines: machines.map(({ name }) => name),
+    nodes: nodes.map(({ id }) => id),
+    ...(value && otherValue === undefined && !isElsewhere && { domain: `${level}=${value}` }),
+    status,
+    ...(after.cpu && { cpu: after.cpu }),
+    ms: judge.forMs + (nodes.some(holdsRegions) ? waitsMs.stores : waitsMs.others),
+  };
+}
+
+function blockedMachineOf(judge: StopJudge, stop: Stop): Unrendered<BlockedMachine>[] {
+  const [breach] = stop.breaches;
+  if (breach === undefined) return [];
+  return stop.machines.map(({ name, nodes }) => ({
+    machine: name,
+    nodes: nodes.map(({ id }) => id),
+    reason: paragraph([harmOf(judge, stop, breach), cureOf(judge, stop, breach)]),
+  }));
+}

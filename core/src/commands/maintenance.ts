@@ -1,0 +1,34 @@
+import { type MaintenanceRequest, planningMaintenance, safetyFor } from '../answers/maintenance/maintenance';
+import { withFields } from '../base/collections/lazy-fields';
+import type { Result } from '../base/result';
+import { toEnd } from '../base/steps';
+import { describeCluster } from '../model/description/describe';
+import type { MaintenanceResult } from '../model/results/maintenance-result';
+import type { InputFile } from '../workspace/files';
+import type { OpenedCluster } from '../workspace/proposal/proposal';
+import { type AnswerOptions, answerOn, openCluster } from './answer';
+
+/** Runs the library's `maintenance` on the only cluster of the files, or on the one that the options name. */
+export function maintenance(
+  files: readonly InputFile[],
+  options: MaintenanceRequest & AnswerOptions,
+): Result<MaintenanceResult> {
+  const opened = openCluster(files, options);
+  return opened.ok ? toEnd(maintenanceOn(opened.result, options), options.onStep) : opened;
+}
+
+/** Plans the maintenance of a cluster that was chosen already, yielding every few milliseconds. */
+export function* maintenanceOn(
+  { workspace, cluster, plan }: OpenedCluster,
+  request: MaintenanceRequest,
+): Generator<void, Result<MaintenanceResult>> {
+  const planned = yield* planningMaintenance(describeCluster(cluster, plan), request);
+  const answer = answerOn(workspace, cluster, request.language, () => planned, { isDeployed: true });
+  if (!planned.ok || !answer.ok || answer.result.together === null) return answer;
+  // A script reads `together`, so it follows a mark that the files have changed.
+  const together = {
+    ...answer.result.together,
+    answer: safetyFor(planned.result.outcome.status, answer.result.outcome.status),
+  };
+  return { ok: true, result: withFields(answer.result, { together }) };
+}

@@ -1,0 +1,101 @@
+import { message, render, tr } from '#core/base';
+import { maintenance as planMaintenance } from '#core/index';
+import { maintenanceSummary } from '#core/present';
+import { readClusterVersionFlag } from '../cluster-version';
+import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
+import { type ExitCode, exitCode } from '../exit';
+import { readWithState } from '../files/state-input';
+import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
+import { pdFlags } from '../live/flags';
+import { printAnswer } from '../output/print-answer';
+import { readDurationFlag } from '../time-flag';
+import { setFlag } from '../workload-flags';
+
+const noTime = tr('--for must be longer than 0, such as 45min');
+
+/** `regionwise maintenance` says whether machines may be stopped on purpose, and in which waves. */
+export const maintenance: Command = {
+  name: 'maintenance',
+  operands: '[PATH…]',
+  about: tr('say whether machines may be stopped, and plan the waves'),
+  examples: [
+    { line: 'regionwise maintenance topology.yaml --for 45min', about: tr('the waves for all machines') },
+    {
+      line: 'regionwise maintenance topology.yaml --stop 10.0.1.11,10.0.2.11',
+      about: tr('may these stop together?'),
+    },
+    {
+      line: 'regionwise maintenance topology.yaml --pd http://pd:2379 --stop zone=z1',
+      about: tr('ask a running PD; this only reads'),
+    },
+    {
+      line: 'regionwise maintenance topology.yaml --format markdown',
+      about: tr('a page for a change request'),
+    },
+  ],
+  flags: [
+    {
+      name: 'stop',
+      type: 'text',
+      repeatable: true,
+      placeholder: 'DOMAIN',
+      about: tr('what stops: addresses, zone=z1 or store=ADDR:PORT, with commas (default: every machine)'),
+    },
+    {
+      name: 'for',
+      type: 'text',
+      placeholder: 'TIME',
+      about: tr('how long each machine stays off (default: 15min)'),
+    },
+    {
+      name: 'down',
+      type: 'text',
+      repeatable: true,
+      placeholder: 'DOMAIN',
+      about: tr('what has failed already, with no replica rebuilt yet, such as zone=z2; can be repeated'),
+    },
+    { name: 'all', type: 'switch', about: tr('show the whole answer, with the commands of each wave') },
+    formatFlag('text', 'json', 'markdown'),
+    clusterFlag,
+    clusterNameFlag,
+    setFlag,
+    stateFlag,
+    ...pdFlags,
+    clusterVersionFlag,
+  ],
+  exits: {
+    clean: tr('the named parts may stop together, or every machine is in a safe wave'),
+    findings: tr('that is unsafe, or the files do not show whether it is safe'),
+  },
+  run,
+};
+
+async function run(call: Call): Promise<ExitCode | Refusal> {
+  const { flags, language } = call;
+  const versionOption = readClusterVersionFlag(flags);
+  if (isRefusal(versionOption)) return versionOption;
+  const forMs = readDurationFlag(call, 'for');
+  if (isRefusal(forMs)) return forMs;
+  if (forMs === 0) return refuse(message(noTime));
+  const input = await readWithState(call, 'maintenance');
+  if (isRefusal(input)) return input;
+  const answer = planMaintenance(input.files, {
+    language,
+    stop: flags.has('stop') ? flags.all('stop') : undefined,
+    forMs,
+    down: flags.all('down'),
+    cluster: flags.text('cluster'),
+    clusterName: flags.text('cluster-name'),
+    set: flags.all('set'),
+    ...versionOption,
+  });
+  if (!answer.ok) return refuse(answer.problem);
+  const { result } = answer;
+  const warnings = [...input.warnings.map((one) => render(one, language)), ...(result.warnings ?? [])];
+  // A copy of the result lacks the remarks that its summary needs.
+  printAnswer(call, warnings.length === 0 ? result : { ...result, warnings }, (_, options) =>
+    maintenanceSummary(result, options),
+  );
+  const { status } = result.outcome;
+  return status === 'ok' || status === 'warning' ? exitCode.clean : exitCode.findings;
+}
