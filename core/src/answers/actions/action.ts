@@ -3,6 +3,7 @@
  * model of the cluster. The commands and the effect come from the same values, so they cannot disagree.
  */
 
+import type { Role } from '../../base/facts/roles';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import type { SshLogin } from '../../input/cluster/cluster';
 import type { Description } from '../../model/description/describe';
@@ -34,6 +35,19 @@ export interface ClusterAccess {
   /** True if the components accept only TLS with a client certificate. */
   readonly hasTls?: boolean;
   readonly sshLogin?: SshLogin | undefined;
+  /** The nodes that are down already. The checks of a planned stop count them as absent, and do not wait for them. */
+  readonly down?: readonly NamedNode[];
+  /** The flags of `kubectl get pod` that together list all Pods of the cluster. */
+  readonly podQueries?: readonly string[];
+}
+
+/** A node with the names by which the deployer and PD know it. */
+export interface NamedNode {
+  readonly id: string;
+  readonly role: Role;
+  /** The address of a store, or the name or address of a PD member. On Kubernetes it is the id. */
+  readonly inPd: string;
+  readonly holdsRegions: boolean;
 }
 
 /** The model of everything that commands can change in a cluster. */

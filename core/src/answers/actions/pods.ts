@@ -4,9 +4,12 @@
  */
 
 import { groupBy } from '../../base/collections/maps';
+import { mapAt, textAt } from '../../base/text/tree/walk';
+import { spansKubernetesClusters } from '../../input/cluster/across-kubernetes';
 import { type ObjectName, objectKey } from '../../model/difference/kubectl-objects';
+import type { Manifest } from '../../model/difference/manifests';
 import type { ClusterAccess } from './action';
-import { shellWord, wordOrVariable } from './shell';
+import { shellWord, variableName, wordOrVariable } from './shell';
 
 /** Returns the name of a Pod. A Pod's id is its name, or `NAME.NAMESPACE` if several Pods have that name. */
 export function podName(id: string): string {
@@ -34,6 +37,34 @@ export function pdPodName({ pdAddress = '', podVariables }: ClusterAccess): stri
 export function scopeFlags({ context, namespace }: Pick<ClusterAccess, 'context' | 'namespace'>): string {
   const contextFlag = context === undefined ? '' : `--context ${wordOrVariable(context, '')} `;
   return `${contextFlag}-n ${wordOrVariable('NAMESPACE', namespace)}`;
+}
+
+/**
+ * Returns the variables for kubectl's contexts, if the objects may be in different Kubernetes clusters. No manifest
+ * names its context, and Kubernetes clusters can share a `clusterDomain`, so each object gets its own variable.
+ */
+export function contextsOfManifests(
+  manifests: readonly Manifest[],
+): Pick<ClusterAccess, 'context' | 'contexts'> {
+  const tidbClusters = manifests.filter(({ kind }) => kind === 'tidbcluster');
+  const domains = new Set(
+    tidbClusters.flatMap(({ root }) => textAt(mapAt(root, 'spec'), 'clusterDomain') || []),
+  );
+  const isSpread = domains.size > 1 || tidbClusters.some(spansKubernetesClusters);
+  if (!isSpread || new Set(tidbClusters.map(objectKey)).size < 2) return {};
+  const contexts = new Map<string, string>();
+  for (const manifest of manifests) {
+    const key = objectKey(manifest);
+    const stem = variableName(`context ${key.replace(/^tidbcluster /, '')}`);
+    let variable = stem;
+    for (let n = 2; [...contexts.values()].includes(variable); n++) variable = `${stem}_${n}`;
+    variable = contexts.get(key) ?? variable;
+    for (const one of [key, ...manifest.sets.flatMap(({ instances }) => instances)])
+      contexts.set(one, variable);
+  }
+  // The first object is the base, whose namespace is also the default.
+  const [context] = contexts.values();
+  return context === undefined ? {} : { context, contexts };
 }
 
 function withContextOf(access: ClusterAccess, key: string): ClusterAccess {

@@ -3,9 +3,10 @@
  * functions that the commands use.
  */
 
+import { once, remembered } from '../../base/collections/remembered';
 import {
-  type Language,
   localized,
+  type Message,
   message,
   render,
   type Template,
@@ -16,29 +17,17 @@ import {
 } from '../../base/messages/message';
 import { sanitizeLine } from '../../base/messages/sanitize';
 import type { ClusterAccess } from './action';
-import { pdCtlOf } from './pd-ctl';
-import { accessForPod, pdPodName } from './pods';
+import { generalFunctions } from './functions/general';
+import type { ShellFunctions } from './functions/shell-function';
+import { checkFunctions } from './planned-stop/check-functions';
+import { downWord } from './planned-stop/names';
+import { rowFunctions } from './planned-stop/row-functions';
+import { waitFunctions } from './planned-stop/wait-functions';
+import { pdPodName } from './pods';
 import { hostPort, shellWord } from './shell';
 
 const messages = {
-  pd: tr('pd-ctl that fails when PD refuses'),
-  storeId: tr('the IDs of the stores at these addresses, or a word that PD refuses'),
-  noStore: tr('PD did not list a store at each of:'),
-  storeValues: tr('prints a field of these stores, or "gone" for a store that PD no longer lists'),
-  storesHave: tr('fails unless a field has this value in all these stores; if it fails, set the value again'),
-  untilDrained: tr('waits until these stores are empty, or their Region count has not fallen for 5 minutes'),
-  storeGone: tr('fails until the store of this Pod is Tombstone'),
-  notGone: tr('PD does not show this store as removed yet:'),
-  memberName: tr('the name of the PD member in this Pod'),
-  zonesEven: tr('takes a label, a number of zones and Pods to leave out; fails unless the rest run evenly'),
-  uneven: tr('The zones are not even, or a Pod is not running.'),
-  untilRolled: tr(
-    'waits until TiDB Operator has restarted these Pods, and all have been healthy for a minute',
-  ),
-  notRolled: tr('TiDB Operator has not begun within 10 minutes, or not finished within a day:'),
   context: tr('set it to the context that has this object, as in kubectl config get-contexts'),
-  mustShow: tr('prints its input, and fails unless a line matches'),
-  jsonText: tr('escapes a text for a string of JSON or YAML'),
   clusterName: tr('set it as in tiup cluster list, or give regionwise --cluster-name'),
   pdAddress: tr('set it to the HOST:PORT of a PD member'),
   pdPod: tr('set it to the name of a PD Pod'),
@@ -50,139 +39,11 @@ export interface CommandBlock {
   readonly access: ClusterAccess;
 }
 
-/**
- * The shell functions by name. Callers must come before their callees, because `definitionsOf` collects the needed
- * functions in a single pass.
- */
-const shellFunctions: Readonly<
-  Record<string, { about: Template; body: (access: ClusterAccess, language: Language) => string[] }>
-> = {
-  until_drained: {
-    about: messages.untilDrained,
-    body: () => [
-      "fewest='' quiet=0",
-      'while counts=$(store_values region_count "$@"); do',
-      `  left=$(echo "$counts" | awk '{ sum += $2 } END { print sum }')`,
-      '  echo "region_count $left"',
-      '  if [ -z "$fewest" ] || [ "$left" -lt "$fewest" ]; then fewest=$left quiet=0; else quiet=$((quiet + 1)); fi',
-      '  if [ "$left" -eq 0 ] || [ "$quiet" -ge 10 ]; then return 0; fi',
-      '  sleep 30',
-      'done',
-      'return 1',
-    ],
-  },
-  stores_have: {
-    about: messages.storesHave,
-    body: () => [
-      'field=$1 value=$2; shift 2',
-      `store_values "$field" "$@" | awk -v wanted="^($value)$" '1; $2 !~ wanted { bad = 1 } END { exit bad || !NR }'`,
-    ],
-  },
-  // A store is named by its id or its address. PD omits some fields that are 0, and it does not list Tombstones.
-  store_values: {
-    about: messages.storeValues,
-    body: () => [
-      `pd store | awk -v words="$*" 'BEGIN { count = split(words, word) } { line = $0; gsub(/[",]/, "") }`,
-      '  $1 == "count:" { ok = 1 } $1 == "id:" { id = $2 }',
-      '  $1 == "address:" { address = $2; value[id] = value[address] = 0 }',
-      '  $1 == word[1] ":" { value[id] = value[address] = $2 }',
-      '  END { if (!ok) { print line > "/dev/stderr"; exit 1 }',
-      `    for (i = 2; i <= count; i++) print word[i], (word[i] in value ? value[word[i]] : "gone") }'`,
-    ],
-  },
-  store_id: {
-    about: messages.storeId,
-    body: ({ platform }, language) => [
-      `pd store | awk -v wanted="$*" 'BEGIN { count = split(wanted, address) }`,
-      '  /"id":/ { id = $2; sub(/,/, "", id) }',
-      // Match the whole name by including the character after it. On Kubernetes that is a dot, because a Pod's address
-      // is `POD.SERVICE`. Elsewhere it is the closing quote of the JSON string.
-      String.raw`  /"address":/ { for (i in address) if (index($2, "\"" address[i] "${platform === 'kubernetes' ? '.' : '\\"'}") == 1) ids = ids (found++ ? "," : "") id }`,
-      '  END { if (found == count) { print ids; exit }',
-      `    print "${translate(messages.noStore, language)}", wanted > "/dev/stderr"; print "unknown"; exit 1 }'`,
-    ],
-  },
-  // PD's list leaves out the stores that are Tombstone.
-  store_gone: {
-    about: messages.storeGone,
-    body: (_, language) => [
-      `pd store | awk -F '"' -v pod="$1" '$2 == "count" { ok = 1 } $2 == "address" && index($4, pod ".") == 1 { left = 1 }`,
-      `  END { if (left || !ok) { print "${translate(messages.notGone, language)}", pod > "/dev/stderr"; exit 1 } }'`,
-    ],
-  },
-  // With `clusterDomain` or `acrossK8s`, a member's name is the whole DNS name of its Pod.
-  member_name: {
-    about: messages.memberName,
-    body: () => [
-      `pd member | awk -F '"' -v pod="$1" '$2 == "name" && index($4, pod ".") == 1 && !seen[$4]++ { name = $4; count++ }`,
-      `  END { print (count == 1 ? name : pod) }'`,
-    ],
-  },
-  // pd-ctl exits with 0 even if PD refuses or is unreachable. It prints "Success" or JSON only for status 200, so awk
-  // checks for that output.
-  pd: {
-    about: messages.pd,
-    body: (access) => [
-      // With an empty address and version, the command uses the variables `${PD}` and `${VERSION}` instead.
-      `${pdCtlOf({ ...accessForPod(access, access.pdAddress), pdAddress: '', version: '' })('"$@"')} </dev/null |`,
-      String.raw`  awk '1; /^(Success|[{"]|\[]?$|null$)/ { ok = 1 } END { exit !ok }'`,
-    ],
-  },
-  // It reads `kubectl get pod -o wide`. The column RESTARTS may have blanks, so the Node is counted from the end.
-  // The line of a Node without the label ends with its version.
-  zones_even: {
-    about: messages.zonesEven,
-    body: ({ context }, language) => [
-      // With several Kubernetes clusters, the first argument is the context of the Pods.
-      ...(context === undefined ? [] : ['context=$1; shift']),
-      `{ kubectl get nodes${context === undefined ? '' : ' --context "$context"'} -L "$1" --no-headers; cat; } | awk -v zones="$2" -v skip=" $* " '`,
-      '  $1 == "NAME" { pods = 1; next } !pods { zone[$1] = $NF; next } index(skip, " " $1 " ") { next }',
-      '  { z = zone[$(NF - 2)]; print $1, $3, z; if (z ~ /^$|^v1[.]/ || $3 != "Running") bad = 1 }',
-      '  !count[z]++ { used++ } count[z] > most { most = count[z] }',
-      '  END { for (z in count) if (most - (used < zones ? 0 : count[z]) > 1) bad = 1',
-      `    if (bad || !used) { print "${translate(messages.uneven, language)}" > "/dev/stderr"; exit 1 } }'`,
-    ],
-  },
-  // The arguments are those of `kubectl get`: a TidbCluster, and then its StatefulSets. Right after a patch they still
-  // look finished, and a TidbCluster has no observedGeneration. Since v1.6, TiDB Operator writes the generation that it
-  // has seen on each StatefulSet (pkg/manager/utils/statefulset.go). With an older one, the restart itself must be seen.
-  // The quiet minute covers the operator's resync of 30 s, and the 20 s until PD shows a silent store as Disconnected.
-  until_rolled: {
-    about: messages.untilRolled,
-    body: (_, language) => [
-      "begun='' quiet=0 polls=0",
-      String.raw`columns='{.metadata.generation}|{.metadata.annotations.tidb\.pingcap\.com/owner-generation}|{.status.observedGeneration}'`,
-      `columns=$columns'|{.spec.replicas}|{.status.updatedReplicas}|{.status.readyReplicas}'`,
-      `columns=$columns'|{.status.conditions[?(@.type=="Ready")].status}|{.status.*.phase}'`,
-      String.raw`while rows=$(kubectl get "$@" -o jsonpath="{range .items[*]}$columns{'\n'}{ end }"); do`,
-      `  state=$(echo "$rows" | awk -F '|' -v begun="$begun" 'NR == 1 { wanted = $1; busy = $7 != "True" || $8 ~ /Upgrade|Scale/; next }`,
-      '    $2 == "" { unmarked = 1 } $2 != "" && $2 < wanted { behind = 1 } $5 + 0 != $4 { begun = busy = 1 } $3 != $1 || $6 + 0 != $4 { busy = 1 }',
-      `    END { print (NR < 2 || behind || (unmarked && !begun) ? "pending" : busy ? "rolling" : "healthy") }')`,
-      '  echo "$1 $state"; polls=$((polls + 1))',
-      '  if [ "$state" != pending ]; then begun=1; fi',
-      '  if [ "$state" = healthy ]; then quiet=$((quiet + 1)); else quiet=0; fi',
-      '  if [ "$quiet" -gt 6 ]; then return 0; fi',
-      '  if [ "$polls" -gt 8640 ] || { [ -z "$begun" ] && [ "$polls" -gt 60 ]; }; then',
-      `    echo "${translate(messages.notRolled, language)} $1" >&2; return 1`,
-      '  fi',
-      '  sleep 10',
-      'done',
-      'return 1',
-    ],
-  },
-  must_show: {
-    about: messages.mustShow,
-    body: () => [`awk -v wanted="$1" '1; $0 ~ wanted { ok = 1 } END { exit !ok }'`],
-  },
-  json_text: {
-    about: messages.jsonText,
-    body: () => [
-      String.raw`printf '%s\n' "$1" | awk 'BEGIN { as["\""] = "\\\""; as["\\"] = "\\\\"; as["\177"] = "\\u007f"`,
-      String.raw`    for (i = 1; i < 32; i++) as[sprintf("%c", i)] = sprintf("\\u%04x", i) }`,
-      String.raw`  NR > 1 { printf "\\n" }`,
-      '  { for (i = 1; i <= length($0); i++) { c = substr($0, i, 1); printf "%s", (c in as ? as[c] : c) } }\'',
-    ],
-  },
+const shellFunctions: ShellFunctions = {
+  ...waitFunctions,
+  ...checkFunctions,
+  ...rowFunctions,
+  ...generalFunctions,
 };
 
 /** Removes a `<<'EOF'` here-document from a command, because the shell expands nothing inside it. */
@@ -190,10 +51,16 @@ function withoutQuotedHeredoc(command: string): string {
   return command.replace(/<<'EOF'.*?(?:\nEOF\n|$)/gs, '');
 }
 
+/** Matches a word at the start of a command. `within MINUTES` runs the rest of its line as a command. */
+const commandWord = /(?<=^ *|\$\(|[|;&{] |\b(?:if|until|while|do|then|within \d+) )[a-z_]+(?= |$)/gm;
+
+function wordsCalledBy(command: string): string[] {
+  return withoutQuotedHeredoc(command).match(commandWord) ?? [];
+}
+
 /** Returns true if one of the commands calls the shell function `name`. */
 export function callsFunction(commands: readonly string[], name: string): boolean {
-  const call = new RegExp(String.raw`(?:^ *|\$\(|[|;&{] |\b(?:if|until|while|do|then) )${name} `, 'm');
-  return commands.some((command) => call.test(withoutQuotedHeredoc(command)));
+  return commands.some((command) => command.includes(name) && wordsCalledBy(command).includes(name));
 }
 
 /** Returns the name of each `${NAME}` and `${NAME:?}` that the shell expands in the commands. */
@@ -205,26 +72,43 @@ export function variablesIn(commands: readonly string[]): string[] {
   );
 }
 
+/** Returns the definition of each function, with what it uses. They are written on demand, and once for each access. */
+const functionsFor = remembered((access: ClusterAccess) =>
+  Object.entries(shellFunctions).map(([name, { about, body }]) => ({
+    name,
+    written: once(() => {
+      const text = localized((language) => {
+        const lines = body(access, language).map((line) => `  ${sanitizeLine(line)}`);
+        return [`${name}() { # ${translate(about, language)}`, ...lines, '}'].join('\n');
+      });
+      const english = render(text, 'en');
+      return { text, calls: new Set(wordsCalledBy(english)), variables: variablesIn([english]) };
+    }),
+  })),
+);
+
 /** Returns the definitions that a block needs, by name: variables first, then functions. */
 function definitionsOf({ commands, access }: CommandBlock): Map<string, Wording> {
   const functions: [name: string, text: Wording][] = [];
   const texts = commands.map((command) => (typeof command === 'string' ? command : render(command, 'en')));
-  for (const [name, { about, body }] of Object.entries(shellFunctions)) {
-    if (!callsFunction(texts, name)) continue;
-    const text = localized((language) => {
-      const lines = body(access, language).map((line) => `  ${sanitizeLine(line)}`);
-      return [`${name}() { # ${translate(about, language)}`, ...lines, '}'].join('\n');
-    });
+  const called = new Set(texts.flatMap(wordsCalledBy));
+  const used = new Set(variablesIn(texts));
+  for (const { name, written } of functionsFor(access)) {
+    if (!called.has(name)) continue;
+    const { text, calls, variables } = written();
     functions.unshift([name, text]);
-    texts.push(render(text, 'en'));
+    for (const callee of calls) called.add(callee);
+    for (const variable of variables) used.add(variable);
   }
-  const variables = variablesIn(texts).map((name): [string, Wording] => [name, variableLine(name, access)]);
-  return new Map([...variables, ...functions]);
+  return new Map([...[...used].map((name) => [name, variableLine(name, access)] as const), ...functions]);
 }
 
 /** Returns the line that sets a variable. If the files give no value, the line stops the script until the user sets it. */
 function variableLine(name: string, access: ClusterAccess): Wording {
   const { pdAddress = '', version, platform } = access;
+  if (name === 'DOWN') return sanitizeLine(`DOWN=${downWord(access)}`);
+  const pdVariable = access.operator === 'v2' ? access.podVariables?.get(pdAddress) : undefined;
+  if (name === 'PD' && pdVariable !== undefined) return `PD="\${${pdVariable}:?}"`;
   const pdMember = platform === 'kubernetes' ? pdPodName(access) : hostPort(pdAddress);
   const value = name === 'PD' ? pdMember : name === 'VERSION' ? version : '';
   if (value !== '') return sanitizeLine(`${name}=${shellWord(value)}`);
@@ -252,17 +136,42 @@ export function sharedSetup(blocks: readonly CommandBlock[]): {
   readonly setup: Wording[];
   readonly commands: Wording[][];
 } {
-  const definitionsByBlock = blocks.map((block) => [...definitionsOf(block)]);
-  const shared = new Map(definitionsByBlock.flat());
-  for (const [name, line] of definitionsByBlock.flat())
-    if (render(shared.get(name) ?? '', 'en') !== render(line, 'en')) shared.delete(name);
+  const divided = dividedDefinitions(blocks);
+  const shared = new Map(divided.flatMap((block) => block.shared));
   const sharedLines = (areFunctions: boolean) =>
     [...shared].flatMap(([name, line]) => (name in shellFunctions === areFunctions ? line : []));
   return {
     setup: [...sharedLines(false), ...sharedLines(true)],
-    commands: blocks.map(({ commands }, index) => [
-      ...(definitionsByBlock[index] ?? []).flatMap(([name, line]) => (shared.has(name) ? [] : line)),
-      ...commands,
-    ]),
+    commands: divided.map(({ commands }) => commands),
   };
+}
+
+/** Works like `sharedSetup`, but gives each shared line to the first block that needs it. */
+export function setupInOrder(blocks: readonly CommandBlock[]): { setup: Wording[]; commands: Wording[] }[] {
+  const defined = new Set<string>();
+  return dividedDefinitions(blocks).map(({ shared, commands }) => {
+    const setup = shared.flatMap(([name, line]) => (defined.has(name) ? [] : line));
+    for (const [name] of shared) defined.add(name);
+    return { setup, commands };
+  });
+}
+
+/** Returns for each block the definitions on which all blocks agree, and its commands below the other definitions. */
+function dividedDefinitions(blocks: readonly CommandBlock[]) {
+  const definitionsByBlock = blocks.map((block) => [...definitionsOf(block)]);
+  const inEnglish = remembered((line: Message) => render(line, 'en'));
+  const texts = new Map<string, string>();
+  const differing = new Set<string>();
+  for (const [name, line] of definitionsByBlock.flat()) {
+    const text = typeof line === 'string' ? line : inEnglish(line);
+    if ((texts.get(name) ?? text) !== text) differing.add(name);
+    texts.set(name, text);
+  }
+  return definitionsByBlock.map((definitions, index) => ({
+    shared: definitions.filter(([name]) => !differing.has(name)),
+    commands: [
+      ...definitions.flatMap(([name, line]) => (differing.has(name) ? line : [])),
+      ...(blocks[index]?.commands ?? []),
+    ],
+  }));
 }

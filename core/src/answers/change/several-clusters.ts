@@ -2,13 +2,11 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { type JsonObject, valueAt } from '../../base/text/json/value';
-import { mapAt, textAt } from '../../base/text/tree/walk';
-import { spansKubernetesClusters } from '../../input/cluster/across-kubernetes';
 import type { Difference } from '../../model/difference/difference';
 import { type KubernetesObjects, objectKey } from '../../model/difference/kubectl-objects';
 import { type Manifest, type ManifestChange, manifestsOf } from '../../model/difference/manifests';
 import type { ClusterAccess } from '../actions/action';
-import { variableName } from '../actions/shell';
+import { contextsOfManifests } from '../actions/pods';
 import { interimsOf } from './moving-pods/interim';
 
 /** The components in the order of an upgrade. Source: docs of TiDB Operator, deploy-tidb-cluster-across-multiple-kubernetes. */
@@ -32,35 +30,16 @@ export function runningComponents(object: JsonObject | undefined): string[] {
   return upgradeOrder.filter((key) => Number(valueAt(object, ['spec', key, 'replicas'])) > 0);
 }
 
-/**
- * Returns the variables for kubectl's contexts, if the objects may be in different Kubernetes clusters. No manifest
- * names its context, and Kubernetes clusters can share a `clusterDomain`, so each object gets its own variable.
- */
+/** Returns the variables for kubectl's contexts, also those of the objects that exist only during the change. */
 export function contextsOf(difference: Difference): Pick<ClusterAccess, 'context' | 'contexts'> {
-  const { before, after } = difference;
-  const tidbClusters = tidbClustersOf(difference);
-  const domains = new Set(
-    tidbClusters.flatMap(({ root }) => textAt(mapAt(root, 'spec'), 'clusterDomain') || []),
-  );
-  const isSpread = domains.size > 1 || tidbClusters.some(spansKubernetesClusters);
-  if (!isSpread || !hasSeveralClusters(difference)) return {};
-  const contexts = new Map<string, string>();
-  for (const manifest of [before, after].flatMap(manifestsOf)) {
-    const key = objectKey(manifest);
-    const stem = variableName(`context ${key.replace(/^tidbcluster /, '')}`);
-    let variable = stem;
-    for (let n = 2; [...contexts.values()].includes(variable); n++) variable = `${stem}_${n}`;
-    variable = contexts.get(key) ?? variable;
-    for (const one of [key, ...manifest.sets.flatMap(({ instances }) => instances)])
-      contexts.set(one, variable);
-  }
+  const ofManifests = contextsOfManifests([difference.before, difference.after].flatMap(manifestsOf));
+  if (ofManifests.contexts === undefined) return {};
+  const contexts = new Map(ofManifests.contexts);
   // Interim Pods run beside those that they stand in for.
   for (const { move, object, ids } of interimsOf(difference))
     for (const one of [objectKey(object), ...ids])
       contexts.set(one, contexts.get(objectKey(move.object)) ?? '');
-  // The first object is today's base, whose namespace is also the default.
-  const [context] = contexts.values();
-  return context === undefined ? {} : { context, contexts };
+  return { ...ofManifests, contexts };
 }
 
 /**

@@ -1,5 +1,8 @@
 /** Defines planned work on machines, and decides which settings it changes meanwhile. */
 
+import { booleanOf } from '../../base/text/tree/scalar';
+import { textAt } from '../../base/text/tree/walk';
+import type { PodSet } from '../../input/cluster/pod-set';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import { maxFailoverCountOf } from '../../model/description/settings/failover';
@@ -31,6 +34,11 @@ export interface Precautions {
   readonly pausesFailover: boolean;
 }
 
+/** Returns true if the manifest has paused TiDB Operator for these Pods already. */
+export function isPaused({ spec }: PodSet): boolean {
+  return booleanOf(textAt(spec, 'paused') ?? '') === true;
+}
+
 export function precautionsOf({ cluster, forMs, waves }: Work): Precautions {
   const fromMs = cluster.view.config.schedule.maxStoreDownMs;
   const stopsStores = waves.some(({ machines }) => machines.some(({ nodes }) => nodes.some(holdsRegions)));
@@ -40,6 +48,8 @@ export function precautionsOf({ cluster, forMs, waves }: Work): Precautions {
     downTime: toMs === undefined ? undefined : { fromMs, toMs },
     pausesFailover:
       waves.length > 0 &&
-      (written.kubernetes?.podSets ?? []).some((set) => maxFailoverCountOf(written, set) > 0),
+      (written.kubernetes?.podSets ?? []).some(
+        (set) => maxFailoverCountOf(written, set) > 0 && !isPaused(set),
+      ),
   };
 }

@@ -1,0 +1,96 @@
+/**
+ * Holds the shell functions that read a running cluster, and print one row for each server, member, store or Region.
+ * Sources: tikv/pd, pkg/response; pingcap/tiup, pkg/cluster/manager/display.go.
+ */
+
+import { type Language, type Template, tr, translate } from '../../../base/messages/message';
+import type { ClusterAccess } from '../action';
+import type { ShellFunctions } from '../functions/shell-function';
+import { tiupCommand } from '../tiup';
+
+const messages = {
+  servers: tr('prints each server: its tag, name, role, whether it is up, and its Node'),
+  members: tr('prints each PD member: its tag, name and health'),
+  stores: tr('prints each store: its tag, ID, state and leaders, and whether they are evicted'),
+  regions: tr('prints each Region with the stores of its peers, and those that are behind'),
+  tagged: tr('tags each row as "wave" if it has one of these names, "down" if DOWN names it, or "other"'),
+  notListed: tr('The running cluster does not list this exactly once:'),
+  noAnswer: tr('The cluster did not answer.'),
+};
+
+/** Returns an awk statement that reports a problem and sets `bad`. `values` is a list of awk expressions. */
+export function complaint(template: Template, language: Language, values?: string): string {
+  return `print "${translate(template, language)}"${values ? `, ${values}` : ''} > "/dev/stderr"; bad = 1`;
+}
+
+function podRows({ operator, podQueries = [] }: ClusterAccess): string[] {
+  const role = operator === 'v2' ? String.raw`pingcap\.com` : String.raw`app\.kubernetes\.io`;
+  return [
+    `columns='A:.metadata.name,B:.metadata.namespace,C:.metadata.labels.${role}/component,D:.spec.nodeName'`,
+    `columns=$columns',E:.status.conditions[?(@.type=="Ready")].status,F:.metadata.deletionTimestamp'`,
+    `pods=$(${podQueries.map((flags) => `kubectl get pod ${flags} --no-headers -o custom-columns="$columns"`).join(' && ')}) &&`,
+    `  echo "$pods" | awk 'NF { print $1 "." $2, $1, $3, ($5 == "True" && $6 == "<none>" ? "up" : "down"), $4 }' | tagged "$1"`,
+  ];
+}
+
+export const rowFunctions: ShellFunctions = {
+  server_rows: {
+    about: messages.servers,
+    body: (access) =>
+      access.platform === 'kubernetes'
+        ? podRows(access)
+        : [
+            `${tiupCommand(access, 'display')} </dev/null |`,
+            `  awk '$1 ~ /:[0-9]+$/ && NF > 5 { print $1, $1, $2, (/ (Up|Healthy)[| ]/ ? "up" : "down") }' | tagged "$1"`,
+          ],
+  },
+  // A member is found by its name, by its address, or by the address in TiUP's default name, `pd-HOST-PORT`.
+  member_rows: {
+    about: messages.members,
+    body: () => [
+      `pd health | awk -F '"' '$2 == "name" { name = own = $4; sub(/^pd-/, "", own); sub(/-[0-9]+$/, ":&", own); sub(/:-/, ":", own) }`,
+      String.raw`  sub(/^https?:\/\//, "", $2) { url = $2 } $2 == "health" { print name "," url "," own, name, (/true/ ? "up" : "down") }' | tagged "$1"`,
+    ],
+  },
+  // PD never shows an Offline store as Disconnected, so a heartbeat a minute older than the newest counts as silence.
+  store_rows: {
+    about: messages.stores,
+    body: () => [
+      'evicted=$(pd scheduler show) || return',
+      'case $evicted in *evict-leader-scheduler*) evicted=$(pd scheduler config evict-leader-scheduler) || return ;; esac',
+      `{ echo "$evicted"; pd store; } | awk '{ gsub(/[",]/, "") } $1 ~ /^[0-9]+:$/ && $2 ~ /^[[]/ { evicted[$1 + 0] = 1 }`,
+      '  $1 == "id:" { ids[++count] = id = $2 } $1 == "address:" { address[id] = $2 } $1 == "leader_count:" { leaders[id] = $2 }',
+      '  $1 == "state_name:" { state[id] = $2 } $1 == "is_busy:" && $2 == "true" { state[id] = "busy" }',
+      '  $1 == "last_heartbeat_ts:" { split($2, t, /[-T:.+Z]/); beat[id] = ((((t[1] * 12 + t[2]) * 31 + t[3]) * 24 + t[4]) * 60 + t[5]) * 60 + t[6]',
+      '    if (beat[id] > newest) newest = beat[id] }',
+      '  END { for (i = 1; i <= count; i++) { id = ids[i]; if (state[id] == "Offline" && newest - beat[id] < 60) state[id] = "Up"',
+      `    if (state[id] != "Tombstone") print address[id], id, state[id], leaders[id] + 0, evicted[id] + 0 } }' | tagged "$1"`,
+    ],
+  },
+  // PD prints Regions on one line or indented, depending on its version. In both forms, each peer ends a record at "}".
+  // A row is `region ID STORE:ROLE…`, and the role of a pending or down peer is `behind`.
+  region_rows: {
+    about: messages.regions,
+    body: () => [
+      String.raw`pd region "$@" | awk -v RS='}' 'function field(key) { return match($0, "\"" key "\":[A-Za-z0-9\"]+") ? substr($0, RSTART + length(key) + 3, RLENGTH - length(key) - 3) : "" }`,
+      String.raw`  { gsub(/[ \n]/, "") } NR == 1 { count = field("count") } /"start_key"/ { if (seen++) print row; row = "region " field("id") }`,
+      '  /"peers"/ { part = "peers" } /"leader"/ { part = "" } /"(down|pending)_peers"/ { part = "behind" }',
+      '  part && /"store_id"/ { role = /"is_learner":true/ ? "Learner" : field("role_name"); gsub(/"/, "", role)',
+      '    row = row " " field("store_id") ":" (part == "behind" ? part : role) }',
+      `  END { if (seen) print row; if (count == "" || count + 0 != seen + 0) print "failed" }'`,
+    ],
+  },
+  // The first column has the row's names, with commas. A name also matches what begins with it and a dot, as a Pod's
+  // address does. TiUP would silently skip a name that it does not know.
+  tagged: {
+    about: messages.tagged,
+    body: (_, language) => [
+      `awk -v wave="$1" -v down="\${DOWN}" 'BEGIN { split(wave, stops, ","); split(down, absent, ",") }`,
+      '  function has(name) { return index("," $1 ",", "," name ",") || index("," $1, "," name ".") }',
+      '  { tag = "other"; for (i in absent) if (has(absent[i])) tag = "down"',
+      '    for (i in stops) if (has(stops[i])) { tag = "wave"; found[i]++ } $1 = tag; print }',
+      `  END { if (!NR) { ${complaint(messages.noAnswer, language)} }`,
+      `    else for (i in stops) if (found[i] != 1) { ${complaint(messages.notListed, language, 'stops[i]')} } exit bad }'`,
+    ],
+  },
+};
