@@ -8,7 +8,7 @@ import { exampleTopology } from '../examples/topology';
 
 /** The code that turns settings into figures. `observed.ts` only advises some settings, and `assumption-list.ts` only names them. */
 const readers =
-  /^(?:model\/(?:description|sizing|capacity|disks|budgets)|simulator|answers\/(?:size|judge|simulate|survive))\/|^base\/facts\/forwarding\.ts$|^input\/(?:config\/(?:merge-size|raft-log|region-size|storage-engine)|formats\/(?:replication|throttles|tiflash-mode|tiup\/instance|operator\/pods))\.ts$/;
+  /^(?:model\/(?:description|sizing|capacity|disks|budgets)|simulator|answers\/(?:size|judge|simulate|survive))\/|^base\/facts\/forwarding\.ts$|^input\/(?:config\/(?:merge-size|region-size|storage-engine)|formats\/(?:replication|throttles|tiflash-mode|tiup\/instance|operator\/pods))\.ts$/;
 
 const words = new Set(
   readdirSync('core/src', { recursive: true, encoding: 'utf8' })
