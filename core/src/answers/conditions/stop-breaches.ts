@@ -41,10 +41,10 @@ export interface StopBreach extends Pick<Breach, 'status' | 'why' | 'guess'> {
 
 const messages = {
   changefeeds: tr('the changefeeds stop'),
-  synchrony: tr('DR auto-sync switches to asynchronous replication'),
-  leaders: tr('the placement rules keep some leaders from moving away first'),
+  synchrony: tr('DR auto-sync turns asynchronous'),
+  leaders: tr('some leaders cannot move away first'),
   logFills: tr('the Raft log fills the disks of the other stores'),
-  logMayFill: tr('the Raft log may fill the disks of the other stores'),
+  logMayFill: tr('the Raft log may fill other disks'),
 };
 
 /**

@@ -1,15 +1,18 @@
 /** Judges the machines that a user wants to stop, and packs them into waves. It words nothing but its doubts. */
 
+import { groupBy } from '../../base/collections/maps';
 import { type Message, message, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
 import { asDeployed } from '../../input/cluster/as-running';
+import { isMachineLevel } from '../../input/cluster/level-names';
 import { podsWithAssumedZone } from '../../input/formats/operator/domains';
 import { stateGapOf } from '../../input/formats/pd/state-gap';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
+import { domainOf } from '../../model/description/nodes';
 import type { MachineKind } from '../../model/results/maintenance-result';
 import type { ConditionName } from '../../model/results/outcome';
 import { wideDomains } from '../diagnosis/advice/whole-domains';
-import { type Machine, machinesOf } from './machines';
+import { type Machine, machinesOf, storesOf } from './machines';
 import { singledNodes } from './named-parts';
 import type { Stop, StopJudge } from './stops';
 import { packingWaves } from './waves';
@@ -33,6 +36,8 @@ export interface Findings {
   readonly waves: readonly Stop[];
   /** The stop of each machine that is unsafe even alone. */
   readonly blocked: readonly Stop[];
+  /** The indexes of two waves that a reader would expect to be one, and their stop together. */
+  readonly split: { readonly waves: readonly [number, number]; readonly stop: Stop } | undefined;
   readonly doubt: Doubt | undefined;
 }
 
@@ -65,6 +70,7 @@ export function* findingWaves(
     const stop = each.get(machine);
     return stop ? [[machine, stop] as const] : [];
   });
+  const waves = yield* packingWaves(judge, new Map(alone.filter(([, { status }]) => status !== 'failed')));
   return {
     judge,
     named,
@@ -72,10 +78,38 @@ export function* findingWaves(
     kind: all.every(({ kind }) => kind === all[0]?.kind) ? (all[0]?.kind ?? 'machine') : 'machine',
     down: all.flatMap(({ name }) => (names.has(name) ? [] : name)),
     together,
-    waves: yield* packingWaves(judge, new Map(alone.filter(([, { status }]) => status !== 'failed'))),
+    waves,
+    // The answer for the named parts says already why they take several waves.
+    split: together ? undefined : yield* findingSplit(judge, waves),
     blocked: alone.flatMap(([, stop]) => (stop.status === 'failed' ? stop : [])),
     doubt: doubtOf(judge, [...named, ...failed]),
   };
+}
+
+/** Returns the first two waves of one zone, or of no zone. */
+function* findingSplit(judge: StopJudge, waves: readonly Stop[]): Generator<void, Findings['split']> {
+  const byDomain = groupBy([...waves.entries()], ([, wave]) => domainOfStop(judge, wave));
+  for (const [first, second] of byDomain.values())
+    if (second)
+      return {
+        waves: [first[0], second[0]],
+        stop: yield* judge.judging([...first[1].machines, ...second[1].machines]),
+      };
+  return undefined;
+}
+
+/** Returns the zone, or the widest other domain, that has the stores of a stop and none of its nodes elsewhere. */
+export function domainOfStop({ cluster }: StopJudge, { machines }: Stop): string | undefined {
+  const level = cluster.levels.find((one) => !isMachineLevel(one));
+  // Only a guess says where such a Pod runs.
+  if (level === undefined || machines.some(({ kind }) => kind === 'pod')) return undefined;
+  const nodes = machines.flatMap((machine) => machine.nodes);
+  const stores = storesOf(machines);
+  const [value, ...others] = new Set(
+    (stores.length > 0 ? stores : nodes).map((node) => domainOf(node, level)),
+  );
+  const isElsewhere = others.length > 0 || nodes.some((node) => (domainOf(node, level) ?? value) !== value);
+  return value === undefined || isElsewhere ? undefined : `${level}=${value}`;
 }
 
 /** Returns what the files leave open about the cluster as a whole, or about the nodes in these domains. */

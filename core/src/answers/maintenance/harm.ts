@@ -2,24 +2,49 @@
 
 import { majority, spareMembers } from '../../base/facts/majority';
 import { type Role, roleName } from '../../base/facts/roles';
-import { type Message, message, tr } from '../../base/messages/message';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
 import { listOf, paragraph } from '../../base/messages/punctuation';
 import { printShare } from '../../base/units/print';
 import type { Node } from '../../model/description/nodes';
+import type { ConditionName } from '../../model/results/outcome';
+import { busyShare } from '../../model/results/overload';
 import type { StopBreach } from '../conditions/stop-breaches';
+import { storesOf } from './machines';
 import type { Stop, StopJudge } from './stops';
+
+/** The frames for a clause: about the stop in question, about two waves as one, and about the planned waves. */
+const frames = {
+  stop: tr('During the stop, {why}.'),
+  joined: tr('Without the machines of both, {why}.'),
+  waves: tr('Even in these waves, {why}.'),
+};
 
 const harms = {
   both: tr('{share} of the Regions have a replica on both, and would be offline.'),
   offline: tr('{share} of the Regions would lose their majority, and be offline.'),
-  ofPolicy: tr('{share} of the data under {names} would lose its majority, and be offline.'),
+  ofPolicy: tr('{share} of the Regions placed by {names} would lose their majority, and be offline.'),
   pd: tr('PD needs {needed} of its {count} members, and would keep {left}. The whole cluster would stop.'),
   onlyPd: tr('The cluster serves nothing without its only PD.'),
   noServer: tr('No {role} would be left for the applications.'),
-  meanwhile: tr('During the stop, {why}.'),
   always: tr('Even without a stop, {why}.'),
 };
+
+/** What follows from a warning, by its condition. */
+const consequences: Partial<Record<ConditionName, Template>> = {
+  load: tr('Above {limit}, requests begin to queue.'),
+  synchrony: tr(
+    'Some writes wait about a minute, until PD has switched. The DR site then lacks the latest writes until the stores are back.',
+  ),
+  tiflash: tr('Some data then has no TiFlash node to serve it. Transactions go on.'),
+  changefeeds: tr('No TiCDC is left. The changefeeds go on from their checkpoints when one is back.'),
+  'leader-moves': tr(
+    'The placement rules allow these Regions no other leader, so their requests wait for an election.',
+  ),
+  disks: tr('The other stores keep the log for the stopped ones. How fast it grows is an estimate.'),
+};
+
+const lowSpace = tr('PD puts no more replicas on such a disk, and the Raft log grows while a store is off.');
 
 const causes = {
   down: tr('Their replicas on {stores} are down already.'),
@@ -50,17 +75,29 @@ const namesOf = (nodes: readonly Node[]) =>
 const downIn = ({ down }: StopJudge, role: Role) => [...down].filter((node) => node.role === role);
 
 /** Returns what a breach would do, in whole sentences. */
-export function harmOf(judge: StopJudge, stop: Stop, { what, status, cause, why }: StopBreach): Message {
+export function harmOf(
+  judge: StopJudge,
+  stop: Stop,
+  { what, status, cause, why }: StopBreach,
+  frame: keyof typeof frames = 'stop',
+): Message {
   if (what === 'writes') return message(harms.always, { why });
-  if (status !== 'failed') return message(harms.meanwhile, { why });
+  if (status !== 'failed') return message(frames[frame], { why });
   if (cause === 'offline') return paragraph([offlineSentence(judge, stop), ...offlineCause(judge, stop)]);
   if (what === 'tidb' || what === 'tiproxy') return message(harms.noServer, { role: roleName(what) });
-  if (what !== 'pd') return message(harms.meanwhile, { why });
+  if (what !== 'pd') return message(frames[frame], { why });
   const members = judge.models[0].byRole.pd;
   const stopped = new Set(stop.machines.flatMap(({ nodes }) => nodes));
   const left = members.filter((node) => !stopped.has(node) && !judge.down.has(node)).length;
   const count = members.length;
   return count === 1 ? message(harms.onlyPd) : message(harms.pd, { count, left, needed: majority(count) });
+}
+
+/** Returns what a warning means for the user, for a screen whose headline names it. */
+export function consequenceOf({ after }: Stop, { what }: StopBreach): Message | undefined {
+  const isDisk = what === 'load' && after.loss.load.busy[0]?.resource === 'disk-space';
+  const template = isDisk ? lowSpace : consequences[what];
+  return template && message(template, { limit: printShare(busyShare) });
 }
 
 function offlineSentence(judge: StopJudge, { machines, after }: Stop): Message {
@@ -69,7 +106,7 @@ function offlineSentence(judge: StopJudge, { machines, after }: Stop): Message {
   if (under.length > 0) return message(harms.ofPolicy, { share, names: listOf(under) });
   const isPair =
     machines.length === 2 &&
-    machines.every(({ nodes }) => nodes.filter(({ role }) => role === 'tikv').length === 1) &&
+    machines.every((machine) => storesOf([machine]).length === 1) &&
     spareMembers(judge.models[0].placed) === 1 &&
     downIn(judge, 'tikv').length + after.behind.length === 0;
   return message(isPair ? harms.both : harms.offline, { share });
@@ -101,7 +138,7 @@ export function cureOf(judge: StopJudge, { machines, after }: Stop, { what, caus
   if (after.behind.length > 0) return message(cures.catchUp, { names: namesOf(after.behind) });
   if (down.length > 0) return message(cures.bringBackStores, { names: namesOf(down) });
   const [{ byRole, placed }] = judge.models;
-  const stores = machines.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'tikv'));
+  const stores = storesOf(machines);
   const canSpread = placed > 2 && new Set(byRole.stores.map(({ machine }) => machine)).size > 2;
   return message(stores.length > 1 && canSpread ? cures.labels : cures.replicas);
 }

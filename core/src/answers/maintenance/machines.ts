@@ -1,6 +1,7 @@
 /** Groups nodes into the machines that stop as a whole. */
 
 import { groupBy } from '../../base/collections/maps';
+import { sortedNaturally } from '../../base/collections/natural';
 import type { Node } from '../../model/description/nodes';
 import type { MachineKind } from '../../model/results/maintenance-result';
 
@@ -20,7 +21,7 @@ function keyOf({ address, machine, kubernetesNode, id }: Node): string {
 }
 
 /**
- * Returns the machines of the `stopped` nodes, in the order of the files. `all` has every node that runs. The user has
+ * Returns the machines of the `stopped` nodes, in the order of the files, and Nodes by name. `all` has every node that runs. The user has
  * named the `singled` nodes themselves, and not their machines.
  */
 export function machinesOf(
@@ -29,7 +30,7 @@ export function machinesOf(
   singled: ReadonlySet<Node> = new Set(),
 ): Machine[] {
   const running = groupBy(all, keyOf);
-  return [...groupBy(stopped, keyOf)].map(([key, nodes]) => {
+  const machines = [...groupBy(stopped, keyOf)].map(([key, nodes]): Machine => {
     const [{ address, kubernetesNode, machineName }] = nodes;
     return {
       name: kubernetesNode ?? machineName,
@@ -38,4 +39,12 @@ export function machinesOf(
       isWhole: nodes.length === running.get(key)?.length && !nodes.some((node) => singled.has(node)),
     };
   });
+  return machines.every(({ kind }) => kind === 'node')
+    ? sortedNaturally(machines, ({ name }) => name)
+    : machines;
+}
+
+/** Returns the TiKV on these machines. */
+export function storesOf(machines: readonly Machine[]): Node[] {
+  return machines.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'tikv'));
 }

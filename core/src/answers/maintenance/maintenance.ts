@@ -6,9 +6,7 @@ import { paragraph } from '../../base/messages/punctuation';
 import { rendered, type Unrendered, unpublished } from '../../base/messages/rendered';
 import { type Result, refused } from '../../base/result';
 import { printDuration } from '../../base/units/print';
-import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
-import { domainOf } from '../../model/description/nodes';
 import { holdsRegions } from '../../model/description/stores';
 import type { BlockedMachine, MaintenanceResult, Wave } from '../../model/results/maintenance-result';
 import type { OutcomeStatus } from '../../model/results/outcome';
@@ -19,7 +17,7 @@ import { survivalClasses } from '../judge/data-classes';
 import { withOutageFirst } from '../judge/outage-first';
 import { assumptionsOf } from '../survive/assumptions';
 import { downDomains } from '../survive/question';
-import { type Findings, findingWaves } from './findings';
+import { domainOfStop, type Findings, findingWaves } from './findings';
 import { cureOf, harmOf } from './harm';
 import { namedParts } from './named-parts';
 import { maintenanceOutcome } from './outcome';
@@ -94,7 +92,7 @@ function resultOf(findings: Findings): Unrendered<MaintenanceResult> {
   };
   const steps = waveSteps(work);
   const waves = findings.waves.map((stop, index) => ({
-    ...waveOf(findings, stop),
+    ...waveOf(judge, stop),
     steps: steps[index] ?? [],
   }));
   const outcome = maintenanceOutcome(findings);
@@ -122,23 +120,18 @@ function resultOf(findings: Findings): Unrendered<MaintenanceResult> {
       }),
       ...assumptionsOf({ main, others }),
     ],
-    [unpublished]: maintenanceRemarks(findings, waves, precautionsOf(work)),
+    [unpublished]: maintenanceRemarks(findings, precautionsOf(work)),
   };
 }
 
-function waveOf({ judge, kind }: Findings, { machines, status, after }: Stop): Omit<Wave, 'steps'> {
+function waveOf(judge: StopJudge, stop: Stop): Omit<Wave, 'steps'> {
+  const { machines, status, after } = stop;
   const nodes = machines.flatMap((machine) => machine.nodes);
-  const stores = nodes.filter(({ role }) => role === 'tikv');
-  // Only a guess says where such a Pod runs.
-  const level = kind === 'pod' ? undefined : judge.cluster.levels.find((one) => !isMachineLevel(one));
-  const [value, otherValue] = new Set(
-    (stores.length > 0 ? stores : nodes).map((node) => level && domainOf(node, level)),
-  );
-  const isElsewhere = nodes.some((node) => level && (domainOf(node, level) ?? value) !== value);
+  const domain = domainOfStop(judge, stop);
   return {
     machines: machines.map(({ name }) => name),
     nodes: nodes.map(({ id }) => id),
-    ...(value && otherValue === undefined && !isElsewhere && { domain: `${level}=${value}` }),
+    ...(domain && { domain }),
     status,
     ...(after.cpu && { cpu: after.cpu }),
     ms: judge.forMs + (nodes.some(holdsRegions) ? waitsMs.stores : waitsMs.others),

@@ -34,12 +34,13 @@ const messages = {
   safeTogether: tr('You can stop {what} together for {time}'),
   safeShort: tr('You can stop {what}'),
   but: tr('{headline}, but {why}'),
-  butShort: tr('{headline}, but read the warning'),
+  butShort: tr('You can go ahead, but {why}'),
   downAlready: tr('Nothing is left to stop, because {what} is down already'),
   inTurn: tr('Do not stop {what} together. Stop them one after the other'),
   inWaves: tr('Do not stop {what} at once. Use {count} waves'),
   notNow: tr('Do not stop {what} now'),
   blocked: tr('You cannot safely stop {what}'),
+  severalBlocked: tr('You cannot safely stop {count} of the {machines}, not even one at a time'),
   unknown: tr('Cannot tell whether you can stop {what}'),
   unknownTogether: tr('Cannot tell whether you can stop {what} together'),
   unknownWaves: tr('Cannot tell whether every wave is safe'),
@@ -133,7 +134,7 @@ export function stopChecks(
 function withWarning(safe: readonly Message[], why: Message): Message[] {
   return [
     ...safe.map((headline) => message(messages.but, { headline, why })),
-    ...safe.map((headline) => message(messages.butShort, { headline })),
+    message(messages.butShort, { why }),
   ];
 }
 
@@ -149,7 +150,11 @@ function headlinesOf(findings: Findings): Record<'safe' | 'failed' | 'unknown', 
         message(down.length > 0 ? messages.running : messages.all, args),
         message(messages.allShort, args),
       ],
-      failed: [message(messages.blocked, { what: machinesName(namesOf(blocked), kind) })],
+      failed: [
+        blocked.length === 1
+          ? message(messages.blocked, { what: machinesName(namesOf(blocked), kind) })
+          : message(messages.severalBlocked, { ...args, count: blocked.length }),
+      ],
       unknown: [message(messages.unknownWaves)],
     };
   }

@@ -9,6 +9,7 @@ import { isBeyond } from '../../model/capacity/usage';
 import { atLikelyLocation, domainOf, type Node } from '../../model/description/nodes';
 import type { ConditionName } from '../../model/results/outcome';
 import { busyShare } from '../../model/results/overload';
+import { storesInGuessedZones } from '../judge/guessed-zones';
 import { lagOf } from '../judge/planned/lagging-peers';
 import type { Machine } from './machines';
 import type { Stop, StopJudge } from './stops';
@@ -53,19 +54,23 @@ export function* packingWaves(judge: StopJudge, alone: ReadonlyMap<Machine, Stop
 }
 
 class WavePacker {
+  /** The location labels by which machines are grouped. */
+  private readonly levels: readonly string[];
   private readonly keyCache = new WeakMap<readonly Machine[], { shape: string; equivalence?: string }>();
 
   constructor(
     private readonly judge: StopJudge,
     private readonly alone: ReadonlyMap<Machine, Stop>,
-  ) {}
+  ) {
+    this.levels = storesInGuessedZones(judge.models[0]) ? [] : judge.cluster.levels;
+  }
 
   /** Packs machines that share their first `depth` location labels. */
   *packing(machines: readonly Machine[], depth: number): Generator<void, Stop[]> {
     const [first, second] = machines;
     if (first === undefined || second === undefined)
       return machines.flatMap((one) => this.alone.get(one) ?? []);
-    const level = this.judge.cluster.levels[depth];
+    const level = this.levels[depth];
     const groups = [
       ...groupBy(machines, (one) => (level === undefined ? one : placeOf(one, level))).values(),
     ];
@@ -229,7 +234,7 @@ class WavePacker {
 
   /** The zone only orders the choices, so a guess from the subnet may give it. */
   private zoneOf(machine: Machine): string | undefined {
-    const [level] = this.judge.cluster.levels;
+    const [level] = this.levels;
     return level === undefined
       ? undefined
       : placeOf({ ...machine, nodes: machine.nodes.map(atLikelyLocation) }, level);

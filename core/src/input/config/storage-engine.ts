@@ -1,4 +1,4 @@
-/** Reads TiKV's `storage.engine`. */
+/** Reads in which engines TiKV keeps its data and its Raft log. */
 
 import type { MapNode } from '../../base/text/tree/node';
 import { booleanOf } from '../../base/text/tree/scalar';

@@ -1,6 +1,6 @@
 /** Builds the summary of `maintenance`: its waves as a table, and the steps of each. */
 
-import { overviewId } from '../../../answers/maintenance/remarks';
+import { overviewId } from '../../../answers/maintenance/overview';
 import { roleName } from '../../../base/facts/roles';
 import { formatIn, type Language, message, render, type Template, tr } from '../../../base/messages/message';
 import { abbreviatedList } from '../../../base/messages/name-lists';
@@ -44,7 +44,7 @@ const messages = {
 
 /** A first screen shows this many waves, and this many machines of each. */
 const maxWaves = 12;
-const maxMachines = 4;
+const maxMachines = 8;
 
 export function maintenanceSummary(result: MaintenanceResult, options: SummaryOptions): Summary {
   const { language } = options;

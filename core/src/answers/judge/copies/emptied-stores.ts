@@ -1,0 +1,24 @@
+/** Finds the stores that are down, and whose replicas PD has already rebuilt elsewhere. */
+
+import { remembered } from '../../../base/collections/remembered';
+import { isCountedEmpty } from '../../../model/description/absent-nodes';
+import type { Description } from '../../../model/description/describe';
+import type { NodesByRole } from '../../../model/description/failures/nodes-by-role';
+
+interface Stores {
+  readonly cluster: Description;
+  readonly byRole: NodesByRole;
+  readonly down: ReadonlySet<number>;
+}
+
+const emptiedOf = remembered(({ cluster, byRole, down }: Stores) =>
+  [...down].filter((index) =>
+    cluster.stores.some((store) => store.node === byRole.stores[index] && isCountedEmpty(cluster, store)),
+  ),
+);
+
+/** Returns the indexes of the `failed` stores that can hold a voter. */
+export function withoutEmptied(model: Stores, failed: ReadonlySet<number>): ReadonlySet<number> {
+  const emptied = emptiedOf(model);
+  return emptied.length === 0 ? failed : new Set([...failed].filter((store) => !emptied.includes(store)));
+}
