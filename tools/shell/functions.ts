@@ -169,6 +169,77 @@ describe('until_rolled', () => {
     });
 });
 
+describe('the check that each Region keeps a majority', () => {
+  /** Store 1 stops, and store 5 is down. A letter is a store's role: Voter, Learner, Incoming, Demoting, or none. */
+  const roles: Record<string, string> = { V: 'Voter', L: 'Learner', I: 'IncomingVoter', D: 'DemotingVoter' };
+  const region = (letters: string, pending: readonly number[], down: readonly number[]) => {
+    const peer = (store_id: number) => ({
+      id: 70 + store_id,
+      store_id,
+      role_name: roles[letters[store_id - 1] ?? ''],
+    });
+    return {
+      id: 7,
+      start_key: '',
+      epoch: { version: 1 },
+      peers: [1, 2, 3, 4, 5].map(peer).filter(({ role_name }) => role_name),
+      leader: peer(1),
+      ...(down.length > 0 && { down_peers: down.map((store) => ({ peer: peer(store), down_seconds: 700 })) }),
+      ...(pending.length > 0 && { pending_peers: pending.map(peer) }),
+    };
+  };
+  for (const [letters, pending, down, status] of [
+    ['VVV', [], [], 0],
+    ['VV', [], [], 1],
+    ['VVL', [], [], 1],
+    ['LV', [], [], 0],
+    ['VVV', [1], [], 0],
+    ['VVV', [2], [], 1],
+    ['VVV', [], [3], 1],
+    ['VVVL', [4], [4], 0],
+    ['VVVV', [4], [], 1],
+    ['VV--V', [], [], 1],
+    ['VVVVV', [5], [5], 0],
+    ['VVVVV', [2], [], 1],
+    ['L-V-V', [], [], 0],
+    ['VVID', [], [], 0],
+    ['VVID', [3], [], 1],
+    ['VVID', [4], [], 1],
+    ['DVVI', [4], [], 0],
+  ] as const)
+    it(`exits with ${status} for ${letters}, pending on [${pending}] and down on [${down}]`, () => {
+      const rows = String.raw`store_rows() { printf 'wave 1 Up 0 0\ndown 5 Down 0 0\n'; }`;
+      const regions = [region('VVV', [], []), region(letters, pending, down), region('VVV', [], [])];
+      // PD prints one line or indents, depending on its version.
+      for (const indent of [0, 2])
+        assert.deepEqual(run(`${rows}; stores_stay a`, JSON.stringify({ count: 3, regions }, null, indent)), [
+          `${status} `,
+          `${status} `,
+        ]);
+    });
+
+  for (const reply of ['Failed to get regions: [500]', '{"count":2,"regions":[{"id":7,"start_key":""}'])
+    it(`fails on the incomplete answer ${reply}`, () =>
+      assert.deepEqual(run("store_rows() { echo 'wave 1 Up 0 0'; }; stores_stay a", reply), ['1 ', '1 ']));
+
+  for (const [time, state] of [
+    ['08:59:50', 'Up'],
+    ['08:55:00', 'Offline'],
+  ] as const)
+    it(`counts an Offline store as ${state} if it last reported at ${time}, and another store at 09:00`, () => {
+      const store = (id: number, state_name: string, at: string) => ({
+        store: { id, address: `10.0.0.${id}:20160`, state_name },
+        status: { leader_count: 3, last_heartbeat_ts: `2026-03-01T${at}.123+08:00` },
+      });
+      const reply = JSON.stringify(
+        { stores: [store(1, 'Up', '09:00:00'), store(2, 'Offline', time)] },
+        null,
+        2,
+      );
+      assert.deepEqual(run("store_rows ''", reply), [`0 other 2 ${state} 3 0`, `0 other 2 ${state} 3 0`]);
+    });
+});
+
 describe('the commands of a recovery', () => {
   it('are valid for a shell', () => {
     const { status, stderr } = spawnSync('sh', ['-n'], { input: allLines().join('\n'), encoding: 'utf8' });

@@ -23,6 +23,7 @@ import type { WhyResult } from '#core/model/results/why-result';
 import { filesOf, pairs, runningFilesOf } from '../../core/test/answers/change/drawn';
 import { groups, moves, tidbCluster, zone } from '../../core/test/answers/change/moved-pods';
 import { inputFiles, rule, runbookOf } from '../../core/test/answers/change/written';
+import { scriptsOf, wavesOf } from '../../core/test/answers/maintenance/waves-of';
 import { describedIn, edited } from '../../core/test/generate/reshape/clusters';
 import { runs } from '../mocha/runs';
 
@@ -132,6 +133,11 @@ describe('shellcheck', function () {
     );
     assert.match(forPods, /NEAR_PD/);
     assertClean([...books.flatMap(planScript), wanted['leaders.sh'] ?? assert.fail(), forPods]);
+  });
+
+  it('passes the waves of maintenance', () => {
+    const files = [sample('three-zones'), sample('kubernetes'), tidbCluster({ tiflash: 2 }), groups({})];
+    assertClean(files.flatMap((one) => scriptOf(scriptsOf(wavesOf(one, { forMs: 45 * 60_000 })))));
   });
 
   it('passes the script of collect', () => {

@@ -12,6 +12,7 @@ import { ApiServer } from './api-server';
 import { checks } from './checks';
 import { listCheck } from './lists';
 import { schedulerChecks } from './scheduler';
+import { waveChecks } from './waves';
 
 async function main(): Promise<void> {
   // docs/internals/ci.md describes this folder, which is not in the repository.
@@ -33,7 +34,7 @@ async function main(): Promise<void> {
     await server.run('kubectl wait crd --all --for=condition=Established --timeout=10m');
     const tally = new Tally('kubernetes');
     const pattern = process.argv[2];
-    const all = [...checks(server), listCheck(server), ...schedulerChecks(server)];
+    const all = [...checks(server), listCheck(server), ...schedulerChecks(server), ...waveChecks(server)];
     const chosen = pattern === undefined ? all : all.filter(([name]) => new RegExp(pattern).test(name));
     for (const [name, check] of chosen) await tally.step(name, check);
     tally.close();

@@ -7,7 +7,8 @@ import type { Action, ActionResult, ClusterAccess, ClusterState, Recovery } from
 import { withRevived } from './action';
 import { podCommands, showPods } from './kubectl';
 import { splitHostPort } from './mysql';
-import { shellWord } from './shell';
+import { checkAndStop, type PlannedStop, startAndWait } from './planned-stop/stop';
+import { chained, shellWord } from './shell';
 import { nodesFlag, tiupCommand } from './tiup';
 
 const messages = {
@@ -89,19 +90,18 @@ export function startNodes(nodes: readonly NodeName[]): Action {
 }
 
 /**
- * Returns an action that stops the nodes of one machine for work on it, and starts them again. TiUP moves their leaders
- * away first. `work` and `undoingWork` become a comment between the two commands.
+ * Returns an action that stops the nodes of one machine for work on it, and starts them again. `work` and `undoingWork`
+ * become a comment between the two commands.
  */
-export function stopForWork(nodes: readonly NodeName[], work: string, undoingWork: string): Action {
-  const selection = nodesFlag(idsOf(nodes));
+export function stopForWork(stop: PlannedStop, work: string, undoingWork: string): Action {
   return {
     commands: (access) => [
-      tiupCommand(access, 'stop', `${selection} --evict-leaders`),
+      chained(checkAndStop(access, stop)),
       `# ${work}`,
-      tiupCommand(access, 'start', `${selection} --restore-leaders`),
+      chained(startAndWait(access, stop)),
     ],
-    apply: (state) => refusalIfDead(state, nodes) ?? { state },
-    undo: () => [stopForWork(nodes, undoingWork, work)],
+    apply: (state) => refusalIfDead(state, stop.nodes) ?? { state },
+    undo: () => [stopForWork(stop, undoingWork, work)],
   };
 }
 

@@ -66,6 +66,8 @@ export interface Draft {
   readonly commands: readonly Command[];
   /** Other commands with the same effect. If given, the rollback undoes these instead of `commands`. */
   readonly undoneAs?: readonly Command[] | undefined;
+  /** The addresses for the commands, if the step stops the PD member that they would otherwise use. */
+  readonly access?: ClusterAccess | undefined;
   /** Further preconditions of the step. */
   readonly before?: readonly Message[];
   /** The operations that the simulator runs for the step. */
@@ -232,7 +234,7 @@ export class Runbook {
    * applied. If an action is refused, the change is refused.
    */
   add(draft: Draft): void {
-    const access = this.commandTarget;
+    const access = draft.access ?? this.commandTarget;
     const [rollback, losses]: [Action[], Loss[]] = [[], []];
     const { rules } = this.cluster;
     const [stateBefore, refusalCount] = [this.state, this.refusals.length];

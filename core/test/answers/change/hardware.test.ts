@@ -13,9 +13,12 @@ const shared = base;
 /** The same with a machine for each TiKV. */
 const own = base.replace(/10\.0\.(\d)\.(\d)\n {4}config/g, '10.0.$1.1$2\n    config');
 const stopAndStart = (host: string, work: string) => [
-  `tiup stop -N ${host}:20160 --evict-leaders`,
+  `stores=${host}:20160 && within 2 may_stop`,
+  'evict_leaders all',
+  ` -N ${host}:20160 --yes`,
   `# ${host}: ${work}`,
-  `tiup start -N ${host}:20160 --restore-leaders`,
+  ` -N ${host}:20160 && until_caught_up`,
+  'scheduler remove',
 ];
 const unlabelled = `pd_servers: [{ host: 10.0.0.1 }]
 tidb_servers: [{ host: 10.0.0.1 }]
@@ -28,7 +31,7 @@ table('a change of hardware', [
     planned(''),
     planned('disk: 2 TB'),
     ['Each file system has the new size', 'no rollback'],
-    ['tiup stop', 'tiup restart'],
+    ['--yes', 'tiup restart'],
   ],
   [
     'more cores stop one machine at a time',
@@ -62,7 +65,7 @@ table('a change of hardware', [
     'a smaller disk needs a replica of the data',
     planned(''),
     planned('disk: 500 GB'),
-    ['copy the data to the smaller disk', 'tiup stop'],
+    ['copy the data to the smaller disk', '--yes'],
   ],
   [
     'more memory comes before the larger cache',
@@ -81,19 +84,20 @@ table('a change of hardware', [
     planned(''),
     planned('', adding('tidb_servers', 'host: 10.0.9.9', own), 'hosts: { 10.0.9.9: { cpu: 32 } }\n'),
     ['tiup scale-out'],
-    ['tiup stop'],
+    ['--yes'],
   ],
   [
     'new nodes join before those of their role stop for more cores',
     planned(''),
     planned('', adding('tidb_servers', 'host: 10.0.9.9', own), '  tidb: { cpu: 32 }\n'),
-    ['tiup scale-out', 'tiup stop'],
+    ['tiup scale-out', '--yes'],
   ],
   [
     'all nodes of a machine stop together',
     planned('', shared),
     planned('', shared, 'hosts: { 10.0.1.1: { cpu: 32 } }\n'),
-    ['tiup stop -N 10.0.1.1:2379,10.0.1.1:4000,10.0.1.1:20160'],
+    ['move_pd_leader', '-N 10.0.1.1:2379 --yes', '-N 10.0.1.1:4000,10.0.1.1:20160 --yes'],
+    ['--restore-leaders'],
   ],
   [
     'a disk that PD, TiDB and TiKV share grows once',
@@ -107,6 +111,13 @@ table('a change of hardware', [
     planned('', unlabelled),
     planned('cpu: 32', unlabelled),
     ['refused: While 10.0.1.1 is stopped'],
+  ],
+  [
+    'the only PD stops without a check, which could never pass',
+    planned('', unlabelled),
+    planned('', unlabelled, 'hosts: { 10.0.0.1: { cpu: 32 } }\n'),
+    ['tiup stop -N 10.0.0.1:2379', 'until_caught_up'],
+    ['may_stop'],
   ],
   ['hardware that was unknown has not changed', own, planned('cpu: 32'), [], ['tiup']],
 ]);

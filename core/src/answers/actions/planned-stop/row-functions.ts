@@ -44,12 +44,13 @@ export const rowFunctions: ShellFunctions = {
             `  awk '$1 ~ /:[0-9]+$/ && NF > 5 { print $1, $1, $2, (/ (Up|Healthy)[| ]/ ? "up" : "down") }' | tagged "$1"`,
           ],
   },
-  // A member is found by its name, by its address, or by the address in TiUP's default name, `pd-HOST-PORT`.
+  // A member is found by its name, by its address, or by TiUP's default name for that address, `pd-HOST-PORT`.
   member_rows: {
     about: messages.members,
     body: () => [
-      `pd health | awk -F '"' '$2 == "name" { name = own = $4; sub(/^pd-/, "", own); sub(/-[0-9]+$/, ":&", own); sub(/:-/, ":", own) }`,
-      String.raw`  sub(/^https?:\/\//, "", $2) { url = $2 } $2 == "health" { print name "," url "," own, name, (/true/ ? "up" : "down") }' | tagged "$1"`,
+      String.raw`pd health | awk -F '"' '$2 == "name" { name = $4 } sub(/^https?:\/\//, "", $2) { url = $2 }`,
+      String.raw`  $2 == "health" { match(url, /:[0-9]+$/); usual = "pd-" substr(url, 1, RSTART - 1) "-" substr(url, RSTART + 1); gsub(/\[|]/, "", usual)`,
+      `    print name "," url "," usual, name, (/true/ ? "up" : "down") }' | tagged "$1"`,
     ],
   },
   // PD never shows an Offline store as Disconnected, so a heartbeat a minute older than the newest counts as silence.

@@ -8,6 +8,8 @@
  */
 
 import { groupBy } from '../../../base/collections/maps';
+import type { Role } from '../../../base/facts/roles';
+import type { Description } from '../../../model/description/describe';
 import type { ClusterAccess, NamedNode } from '../action';
 import { podCommands } from '../kubectl';
 import { pdCommand } from '../pd-ctl';
@@ -24,6 +26,13 @@ export interface PlannedStop {
   readonly pinsLeaders?: boolean;
   /** True if DR auto-sync must be in the state `sync` before and after the stop. */
   readonly awaitsSync?: boolean;
+  /** True if the cluster is too small to keep a majority meanwhile, and the user was told. No check could pass. */
+  readonly isOutage?: boolean;
+}
+
+/** Returns true if DR auto-sync is on and can reach `sync`. A store that stays down may keep it in `async` for ever. */
+export function canAwaitSync({ requests }: Description, down: readonly { readonly role: Role }[]): boolean {
+  return requests.drAutoSync !== undefined && down.every(({ role }) => role !== 'tikv');
 }
 
 /** TiDB Operator 2 would give a TiKV Pod 18 hours to end. It evicts the leaders within this time. */
@@ -39,12 +48,13 @@ const membersOf = ({ nodes }: PlannedStop) => nodes.filter(({ role }) => role ==
  * wave's check that it has not caught up.
  */
 export function evictsLeaders({ operator }: ClusterAccess, stop: PlannedStop): boolean {
-  return operator !== 'v2' && storesOf(stop).length > 0;
+  return operator !== 'v2' && !stop.isOutage && storesOf(stop).length > 0;
 }
 
 /** Returns the commands that check the running cluster, move the leaders away, and stop the nodes. */
 export function checkAndStop(access: ClusterAccess, stop: PlannedStop): string[] {
-  const { nodes, drained, pinsLeaders, awaitsSync } = stop;
+  const { nodes, drained, pinsLeaders, awaitsSync, isOutage } = stop;
+  if (isOutage) return stopCommands(access, stop);
   const members = membersOf(stop);
   const drainedWord = shellWord([...new Set(drained?.values())].join(','));
   const check = [
@@ -69,7 +79,7 @@ export function checkAndStop(access: ClusterAccess, stop: PlannedStop): string[]
  * Returns the commands that only stop the nodes. PD stops first, because a member with a higher `leader_priority` takes
  * the leadership back within a minute. TiUP gets `--yes`, because the check would grow stale during its question.
  */
-export function stopCommands(access: ClusterAccess, stop: PlannedStop): string[] {
+function stopCommands(access: ClusterAccess, stop: PlannedStop): string[] {
   const groups = [membersOf(stop), stop.nodes.filter(({ role }) => role !== 'pd')];
   if (access.platform === 'tiup')
     return groups.flatMap((nodes) =>

@@ -4,6 +4,7 @@
  */
 
 import { groupBy } from '../../../base/collections/maps';
+import { majority } from '../../../base/facts/majority';
 import { roleName } from '../../../base/facts/roles';
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
@@ -13,6 +14,8 @@ import { volumeKindsByPod } from '../../../input/formats/operator/volume-kind';
 import { type HardwareChange, type HardwareResource, printAmount } from '../../../model/difference/hardware';
 import { replacedPods } from '../../../model/difference/pod-moves';
 import { machineOf } from '../../../model/sizing/components';
+import { namedInstance } from '../../actions/planned-stop/names';
+import { canAwaitSync, type PlannedStop } from '../../actions/planned-stop/stop';
 import { stopForWork } from '../../actions/processes';
 import { breachesOf } from '../../conditions/breaches';
 import { withGuessNamed } from '../../conditions/guesses';
@@ -68,8 +71,13 @@ const diskSpeedStep: StepKind = {
 
 const machineStep: StepKind = {
   title: tr('Stop {machine}, give it {hardware}, and start it again'),
-  before: [allHealthy, tr('Run the first command, change the machine, and then run the last command.')],
-  waitFor: tr('Its nodes are Up, and no Region has a pending peer.'),
+  before: [
+    allHealthy,
+    tr(
+      'Run the commands up to the comment, change the machine, and then run the others. If a check fails, nothing stops, and the others let the leaders return.',
+    ),
+  ],
+  waitFor: tr('The last command has ended without an error. It waits until the nodes have caught up.'),
   ifSkipped: keepsOldHardware,
   undo: tr('Do the same with the old values.'),
   bottleneck: tr('the work on the machine'),
@@ -177,8 +185,10 @@ function addRestartStep(runbook: Runbook, changes: readonly [HardwareChange, ...
   const reversed = changes.map(({ from, to, ...change }) => ({ ...change, from: to, to: from }));
   if (!isKubernetes && nodes.length > 1) judgeSharedMachine(runbook, machine, changes[0]);
   if (isKubernetes) addLocalVolumesRisk(runbook, stopped);
+  const planned = isKubernetes ? undefined : plannedStopOf(runbook, stopped);
   runbook.add({
     kind: isKubernetes ? podsStep : machineStep,
+    access: planned?.access,
     args: { machine, role: roleName(first.role), hardware: hardwareText(changes) },
     before: [
       ...(nodes.some(({ role }) => role === 'tikv' || role === 'tiflash')
@@ -187,13 +197,46 @@ function addRestartStep(runbook: Runbook, changes: readonly [HardwareChange, ...
       ...(changes.some(({ resource }) => resource === 'disk') ? [message(conditions.copyData)] : []),
     ],
     commands: [
-      isKubernetes
+      planned === undefined
         ? runbook.deployer.show
-        : stopForWork(nodes, `${machine}: ${summaryOf(changes)}`, `${machine}: ${summaryOf(reversed)}`),
+        : stopForWork(
+            planned.stop,
+            `${machine}: ${summaryOf(changes)}`,
+            `${machine}: ${summaryOf(reversed)}`,
+          ),
     ],
     operations: [...runbook.restart(stopped), ...takeWantedDisks(runbook, changes)],
     at: changes.map(({ at }) => at),
   });
+}
+
+/** Returns the stop of one machine's nodes, and an access through a PD member on another machine. */
+function plannedStopOf(runbook: Runbook, stopped: readonly Instance[]) {
+  const { cluster, difference, state, commandTarget } = runbook;
+  const once = (instances: readonly Instance[]) =>
+    [...groupBy(instances, ({ id }) => id).values()].map(([first]) => first);
+  const present = once(
+    runbook.presentInstances([...difference.before.instances, ...difference.after.instances]),
+  );
+  const down = present.filter(({ id }) => state.dead.has(id));
+  const ids = new Set(stopped.map(({ id }) => id));
+  const members = present.filter(({ role }) => role === 'pd');
+  const staying = members.filter(({ id }) => !ids.has(id) && !state.dead.has(id));
+  const stores = present.filter(({ role }) => role === 'tikv');
+  const replicas = Math.min(stores.length, cluster.view.config.replication.maxReplicas);
+  const stop: PlannedStop = {
+    nodes: once(stopped).map(namedInstance),
+    awaitsSync: canAwaitSync(cluster, down),
+    // The rules may give the leaders nowhere to go.
+    pinsLeaders: cluster.rules !== undefined,
+    isOutage:
+      staying.length < majority(members.length) || (replicas < 3 && stores.some(({ id }) => ids.has(id))),
+  };
+  const member = staying.find(({ id }) => id === commandTarget.pdAddress) ?? staying[0];
+  return {
+    stop,
+    access: { ...commandTarget, ...(member && { pdAddress: member.id }), down: down.map(namedInstance) },
+  };
 }
 
 /** Asks the judge about a machine with several nodes. They stop together, and the simulation restarts them in turn. */

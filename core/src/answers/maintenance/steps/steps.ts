@@ -9,6 +9,7 @@ import { type VolumeKind, volumeKindsByPod } from '../../../input/formats/operat
 import type { NextStep } from '../../../model/results/next-step';
 import type { ClusterAccess } from '../../actions/action';
 import {
+  canAwaitSync,
   checkAndStop,
   evictsLeaders,
   expectCaughtUp,
@@ -31,6 +32,7 @@ const titles = {
   start: tr('Start {names} again, and wait until the cluster has caught up.'),
   uncordon: tr('Uncordon {names}, and wait until the cluster has caught up.'),
   wait: tr('Wait until the cluster has caught up after the restart of {names}.'),
+  sync: tr('That includes the state sync of DR auto-sync.'),
   leadersReturn: tr('The leaders then return.'),
 };
 
@@ -157,7 +159,13 @@ function startStep({ machines, stop, access, nodes }: Wave, skipsSync: boolean):
       ? message(titles.uncordon, { names: namesOf(drains) })
       : message(access.platform === 'tiup' ? titles.start : titles.wait, { names: namesOf(machines) });
   return {
-    title: paragraph([title, ...those([hasTikv && evictsLeaders(access, stop), titles.leadersReturn])]),
+    title: paragraph([
+      title,
+      ...those(
+        [stop.awaitsSync, titles.sync],
+        [hasTikv && evictsLeaders(access, stop), titles.leadersReturn],
+      ),
+    ]),
     chain: startAndWait(access, stop),
     access,
     nodes,
@@ -176,10 +184,9 @@ function draftsOf(work: Work): Draft[][] {
   const reach = reachOf(work);
   const precautions = precautionsFor(work);
   const volumes = volumeKindsByPod(cluster.source.cluster);
-  const hasDr = cluster.requests.drAutoSync !== undefined;
-  // A store that stays down can keep the cluster in the state `async`, so the wait might never end.
-  const skipsSync = hasDr && [...down].some(({ role }) => role === 'tikv');
-  const waves = work.waves.map((wave) => waveOf(wave, reach, hasDr && !skipsSync));
+  const awaitsSync = canAwaitSync(cluster, [...down]);
+  const skipsSync = cluster.requests.drAutoSync !== undefined && !awaitsSync;
+  const waves = work.waves.map((wave) => waveOf(wave, reach, awaitsSync));
   return waves.map((wave, index) => {
     const { access } = wave;
     const former = waves[index - 1];

@@ -5,24 +5,23 @@ import { printDuration } from '../../../../base/units/print';
 import { pdCommand } from '../../../actions/pd-ctl';
 import { evictLeaders } from '../../../actions/pd-scheduling';
 import { setPdSetting } from '../../../actions/pd-settings';
+import { longerDownTimeMs } from '../../../actions/planned-stop/down-time';
 import type { Adviser } from '../advice';
 
 const messages = {
   oneAtATime: tr(
     'For planned work, stop {stores} one at a time. Together they hold the majority of some Regions.',
   ),
-  eachUp: tr('Wait until each is Up again and has no pending peers.'),
+  eachUp: tr(
+    'Wait until each is Up, not busy, and has had no pending or down peer for a minute.<cli> `regionwise maintenance` prints these waits.</cli>',
+  ),
   raiseDownTime: tr(
     'For planned work, raise max-store-down-time first, so that PD does not rebuild the replicas.',
   ),
   evict: tr('Move the leaders off {stores} before the work, so that no request waits for an election.'),
-  endEviction: tr('Remove evict-leader-scheduler afterwards.'),
+  endEviction: tr('Remove evict-leader-scheduler once the stores have caught up.'),
   setBack: tr('Set it back to {down} afterwards, because it also delays real repairs.'),
 };
-
-/** PD should wait this many times the planned duration, because maintenance takes longer than planned. */
-const safetyFactor = 1.5;
-const tenMinutesMs = 600_000;
 
 /**
  * Advises raising `max-store-down-time`, so that PD does not rebuild the copies of the stopped stores. Source:
@@ -33,8 +32,7 @@ export const adviseLongerDownTime: Adviser = ({ trouble, listNames }) => {
   const { away } = trouble;
   if (away === undefined) return [];
   const { stores = [] } = away;
-  // Round up to a multiple of ten minutes.
-  const minutes = Math.ceil((away.forMs * safetyFactor) / tenMinutesMs) * 10;
+  const minutes = (longerDownTimeMs(away.forMs, away.downMs) ?? away.downMs) / 60_000;
   return [
     {
       title: message(messages.raiseDownTime),

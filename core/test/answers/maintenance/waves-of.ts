@@ -1,0 +1,40 @@
+/** Plans waves for the tests of their commands. */
+
+import { strict as assert } from 'node:assert';
+import type { MaintenanceRequest } from '#core/answers/maintenance/maintenance';
+import { render } from '#core/base/messages/message';
+import { maintenance } from '#core/commands/maintenance';
+import type { Wave } from '#core/model/results/maintenance-result';
+import { type Files, inputFiles } from '../change/written';
+
+/** Returns a topology in which each machine runs PD, TiDB and TiKV. `settings` are further lines for PD. */
+export function tiupCluster(hosts: readonly string[], settings = ''): string {
+  const servers = hosts.map((host) => `  - { host: "${host}" }`).join('\n');
+  return `# regionwise: version=v8.5.0
+server_configs:
+  pd:
+    replication.location-labels: [host]
+${settings}
+pd_servers:
+${servers}
+tidb_servers:
+${servers}
+tikv_servers:
+${hosts.map((host, at) => `  - { host: "${host}", config: { server.labels: { host: h${at} } } }`).join('\n')}
+`;
+}
+
+export function wavesOf(files: Files, request: Omit<MaintenanceRequest, 'language'> = {}): readonly Wave[] {
+  const { stop, down, forMs } = request;
+  const answer = maintenance(inputFiles(files), { language: 'en', stop, down, forMs });
+  if (!answer.ok) assert.fail(render(answer.problem, 'en'));
+  assert.ok(answer.result.waves.length > 0, JSON.stringify(answer.result.blocked));
+  return answer.result.waves;
+}
+
+/** Returns the setup and the commands of each step as one text. */
+export function scriptsOf(waves: readonly Wave[]): string[] {
+  return waves.flatMap(({ steps }) =>
+    steps.map(({ setup = [], commands }) => [...setup, ...commands].join('\n')),
+  );
+}
