@@ -227,8 +227,8 @@ function plannedStopOf(runbook: Runbook, stopped: readonly Instance[]) {
   const stop: PlannedStop = {
     nodes: once(stopped).map(namedInstance),
     awaitsSync: canAwaitSync(cluster, down),
-    // The rules may give the leaders nowhere to go.
-    pinsLeaders: cluster.rules !== undefined,
+    // Rules that say which replicas may lead can leave the leaders nowhere to go.
+    pinsLeaders: (cluster.rules?.rules ?? []).some(({ role }) => role === 'leader' || role === 'follower'),
     isOutage:
       staying.length < majority(members.length) || (replicas < 3 && stores.some(({ id }) => ids.has(id))),
   };
