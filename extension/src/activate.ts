@@ -1,4 +1,5 @@
 import { type ExtensionContext, commands as editorCommands, l10n, type Uri, workspace } from 'vscode';
+import { parseMaintenanceArguments } from '../../server/src/protocol/read-failure';
 import { askEditCommand, type EditQuestion } from '../../server/src/protocol/report-action';
 import { readPlace } from '../../server/src/protocol/report-place';
 import { applyFixCommand, commands } from '../../server/src/protocol/requests';
@@ -127,6 +128,9 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     finder,
     registerForCluster(commands.showReport, (uri, tab) => reports.open(uri, { tab: readPlace(tab) })),
     registerForCluster(commands.simulateFailure, (uri, ...args) => simulateFailure(services, uri, ...args)),
+    registerForCluster(commands.planMaintenance, (uri, stop, cluster) =>
+      simulate(services, uri, parseMaintenanceArguments(stop, cluster)),
+    ),
     registerForCluster(
       commands.playScenario,
       (uri, beside) => runScenario(services, uri, beside),

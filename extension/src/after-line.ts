@@ -14,9 +14,9 @@ import {
 } from 'vscode';
 import type { RunCaption } from '../../server/src/protocol/run-caption';
 
-type Status = RunCaption['status'];
+type Status = RunCaption['status'] | 'chosen';
 
-/** A few words in a tinted badge after the end of a line. The status `unknown` is grey, and also serves neutral news. */
+/** A few words in a tinted badge after the end of a line. The status `unknown` is grey, and also serves neutral news. `chosen` is blue. */
 export interface Badge {
   readonly line: number;
   readonly text: string;
@@ -30,6 +30,7 @@ const colours: Readonly<Record<Status, string>> = {
   warning: 'editorWarning.foreground',
   failed: 'editorError.foreground',
   unknown: 'descriptionForeground',
+  chosen: 'textLink.foreground',
 };
 
 /** One set of badges in the editors. Each set is drawn without disturbing the others. */

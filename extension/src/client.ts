@@ -235,6 +235,7 @@ export class Session implements Disposable {
             commands.measureSample,
             commands.sizeCluster,
             commands.simulateFailure,
+            commands.planMaintenance,
             applyFixCommand,
           ],
         },

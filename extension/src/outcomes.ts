@@ -28,6 +28,7 @@ const statusByState: Readonly<Record<OutcomeLine['state'], Badge['status']>> = {
   grows: 'unknown',
   met: 'ok',
   same: 'unknown',
+  stopped: 'chosen',
 };
 
 /** The texts of a file that has annotations. */
@@ -72,7 +73,7 @@ export class Outcomes implements Disposable {
   /** The drawn simulations, by the URI of the topology. */
   private readonly drawn = new Map<string, DrawnSimulation>();
   private readonly badges = new Badges();
-  /** Fades the entry of an instance that is down. */
+  /** Fades the entry of an instance that is down or stopped. */
   private readonly faded = window.createTextEditorDecorationType({
     opacity: '0.5',
     rangeBehavior: DecorationRangeBehavior.ClosedClosed,
@@ -277,24 +278,28 @@ export class Outcomes implements Disposable {
 
   private redraw(): void {
     for (const editor of window.visibleTextEditors) {
-      const hints = this.marksIn(editor.document, ({ answer, step, isPending }) =>
-        isPending ? [] : hintsAt(answer, step).map((hint) => ({ ...hint, name: answer.caption?.name ?? '' })),
-      );
+      const hints = this.marksIn(editor.document, ({ failure, answer, step, isPending }) => {
+        const name = answer.caption?.name ?? '';
+        const lead = failure.operation === 'maintenance' ? '' : `${l10n.t('Simulated: {0}', name)} · `;
+        const fades = ({ state, lastLine }: OutcomeLine) =>
+          state === 'failed' || (state === 'stopped' && lastLine !== undefined);
+        return isPending
+          ? []
+          : hintsAt(answer, step).map((hint) => ({ ...hint, lead, isFaded: fades(hint) }));
+      });
       this.badges.draw(
         editor,
-        hints.map(({ line, text, state, hover, name }) => ({
+        hints.map(({ line, text, state, hover, lead }) => ({
           line,
           text,
           status: statusByState[state],
-          hover: new MarkdownString()
-            .appendText(`${l10n.t('Simulated: {0}', name)} · `)
-            .appendMarkdown(hover),
+          hover: new MarkdownString().appendText(lead).appendMarkdown(hover),
         })),
       );
       editor.setDecorations(
         this.faded,
         hints
-          .filter(({ state }) => state === 'failed')
+          .filter(({ isFaded }) => isFaded)
           .map(({ line, lastLine }) =>
             editor.document.validateRange(new Range(line, 0, lastLine, Number.MAX_SAFE_INTEGER)),
           ),
@@ -309,10 +314,10 @@ function fileOf({ uri }: Pick<OutcomeLine, 'uri'>, topology: Uri): string {
 
 /**
  * Scrolls the visible editors of a file to its first failed machine. Behind a cut nothing is down, so it takes the
- * first warning. The cursor and the focus stay where they are.
+ * first warning, and in a maintenance a machine that stops. The cursor and the focus stay where they are.
  */
 function revealFirstFailed(file: string, lines: readonly OutcomeLine[]): void {
-  const failed = (['failed', 'full', 'filling'] as const)
+  const failed = (['failed', 'full', 'filling', 'stopped'] as const)
     .map((wanted) => lines.flatMap(({ state, line }) => (state === wanted ? line : [])))
     .find(({ length }) => length > 0);
   if (failed === undefined) return;

@@ -26,7 +26,11 @@ export async function simulate(services: SimulationServices, uri: Uri, run: Show
   const { version } = document;
   const params: SimulateParams = { uri: uri.toString(), ...run };
   const title =
-    run.fail === undefined ? l10n.t('Simulating {0}', runName(run)) : l10n.t('Simulating the failure');
+    run.operation === 'maintenance'
+      ? l10n.t('Planning the maintenance')
+      : run.fail === undefined
+        ? l10n.t('Simulating {0}', runName(run))
+        : l10n.t('Simulating the failure');
   const answer = await services.session.requestWithProgress<SimulateAnswer | null>(
     title,
     simulateRequest,

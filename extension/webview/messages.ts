@@ -40,10 +40,13 @@ export interface DownMessage {
   readonly remove: readonly string[];
 }
 
-/** A choice in a switch of the line "Simulated: …". An empty value means the default. */
+/** The parameters of a run that the lists above its headline choose. */
+export const switchKeys = ['how', 'pdLeader', 'stop', 'duration'] as const;
+
+/** A choice in one of those lists. An empty value means the default. */
 export interface SwitchMessage {
   readonly type: 'switch';
-  readonly key: 'how' | 'pdLeader';
+  readonly key: (typeof switchKeys)[number];
   readonly value: string;
 }
 
@@ -248,12 +251,9 @@ export function readMessage(value: unknown): PageMessage | undefined {
     const isValid = typeof cluster === 'string' && isStringList(add) && isStringList(remove);
     return isValid ? { type: 'down', cluster, isFirst: isFirst === true, add, remove } : undefined;
   }
-  if (
-    value.type === 'switch' &&
-    (value.key === 'how' || value.key === 'pdLeader') &&
-    typeof value.value === 'string'
-  )
-    return { type: 'switch', key: value.key, value: value.value };
+  const switchKey = switchKeys.find((key) => key === value.key);
+  if (value.type === 'switch' && switchKey !== undefined && typeof value.value === 'string')
+    return { type: 'switch', key: switchKey, value: value.value };
   if (value.type === 'folds' && isStringList(value.folds))
     return { type: 'folds', folds: value.folds, lacksContent: value.lacksContent === true };
   if (value.type === 'ticks' && Array.isArray(value.ticks))
@@ -327,6 +327,7 @@ function readRun(value: unknown): Run | undefined {
     'how',
     'pdLeader',
     'store',
+    'stop',
     'table',
     'rate',
     'duration',

@@ -29,6 +29,7 @@ export { findingLossOf, mayCostQuorum } from './outcomes/finding-loss';
 export { outcomeLines } from './outcomes/outcome-lines';
 export { scenarioAnnotations } from './outcomes/scenario-marks';
 export { sectionOutcomes } from './outcomes/section-outcomes';
+export { type WaveLine, waveLines } from './outcomes/wave-lines';
 export { planHover } from './plan/formulas';
 export { cutLinkHover, linkHover } from './plan/links';
 export { planOffers } from './plan/offers';

@@ -33,6 +33,7 @@ export {
 } from './results/design-result';
 export type { ImportResult } from './results/import-result';
 export { toJson } from './results/json';
+export type { MaintenanceResult } from './results/maintenance-result';
 export { levelName, levelWord, linkTitle, partName, partNames } from './results/names';
 export type { SiteReach } from './results/network/cut-result';
 export type { NextStep } from './results/next-step';

@@ -6,7 +6,6 @@ import type {
   HistoryAction,
   ReportActionAnswer,
   ReportActionParams,
-  SavedPage,
 } from '../../../server/src/protocol/report-action';
 import type { NewFile } from '../../../server/src/protocol/requests';
 import type { RolloutParams } from '../../../server/src/protocol/what-if';
@@ -60,8 +59,8 @@ export interface ActionHost {
     savesAll: boolean,
   ): Promise<'done' | 'outdated' | 'refused' | { readonly message: string }>;
   show(message: string): void;
-  /** Lets the user save a page. `uri` is that of the report's document. */
-  savePage(page: SavedPage, uri: string): Promise<void>;
+  /** Lets the user save a page of HTML or Markdown. `uri` is that of the report's document. */
+  savePage(page: NewFile, uri: string): Promise<void>;
   /** Hands the user a file that is not saved yet. `uri` is that of the report's document. */
   openFile(file: NewFile, uri: string): Promise<void>;
   /** Sends `regionwise/change`, and shows the page with the steps of the change, or its problem. An `unapplied` change has nothing to undo. */
@@ -126,7 +125,8 @@ export class Actions {
       answer = isWorthRepeating ? await host.request(params) : refusal;
     }
     if ('message' in answer && answer.message !== '') host.show(answer.message);
-    if ('page' in answer) await host.savePage(answer.page, params.uri);
+    if ('page' in answer) await host.savePage({ name: answer.page.name, text: answer.page.html }, params.uri);
+    if ('markdown' in answer) await host.savePage(answer.markdown, params.uri);
     if ('file' in answer) await host.openFile(answer.file, params.uri);
     if ('rollout' in answer)
       await host.showChangePlan({ uri: params.uri, rollout: answer.rollout }, 'unapplied');

@@ -15,9 +15,8 @@ import {
   type ActionEdit,
   type ReportActionAnswer,
   reportActionRequest,
-  type SavedPage,
 } from '../../../server/src/protocol/report-action';
-import { commands } from '../../../server/src/protocol/requests';
+import { commands, type NewFile } from '../../../server/src/protocol/requests';
 import type { Session } from '../../src/client';
 import { showChangePlan } from '../../src/commands/compare-deployed';
 import { reopen } from '../../src/documents';
@@ -94,27 +93,31 @@ async function existingNewFiles(changes: readonly FileChange[]): Promise<Uri[]> 
 }
 
 /** Asks where to save a page, writes it, and offers to open it. */
-async function savePage({ name, html }: SavedPage, documentUri: string): Promise<void> {
+async function savePage({ name, text }: NewFile, documentUri: string): Promise<void> {
+  const isMarkdown = name.endsWith('.md');
+  const [ending, known] = isMarkdown ? ['md', /\.(md|markdown)$/i] : ['html', /\.html?$/i];
   const folder = documentUri.startsWith('untitled:')
     ? workspace.workspaceFolders?.[0]?.uri
     : Uri.joinPath(Uri.parse(documentUri), '..');
   const chosen = await window.showSaveDialog({
     ...(folder && { defaultUri: Uri.joinPath(folder, name) }),
-    filters: { HTML: ['html'] },
+    filters: { [isMarkdown ? 'Markdown' : 'HTML']: [ending] },
   });
   if (chosen === undefined) return;
   // The dialog lets the user pick any file, such as the topology. A page must not replace it.
-  const uri = /\.html?$/i.test(chosen.path) ? chosen : chosen.with({ path: `${chosen.path}.html` });
+  const uri = known.test(chosen.path) ? chosen : chosen.with({ path: `${chosen.path}.${ending}` });
   const path = workspace.asRelativePath(uri);
   try {
-    await workspace.fs.writeFile(uri, new TextEncoder().encode(html));
+    await workspace.fs.writeFile(uri, new TextEncoder().encode(text));
   } catch (error) {
     return void window.showErrorMessage(l10n.t('{0} could not be written: {1}', path, String(error)));
   }
-  const buttons = uri.scheme === 'file' ? [l10n.t('Open in Browser')] : [];
+  const buttons = isMarkdown ? [l10n.t('Open')] : uri.scheme === 'file' ? [l10n.t('Open in Browser')] : [];
+  const open = async () =>
+    isMarkdown ? window.showTextDocument(uri, { viewColumn: ViewColumn.One }) : openPage(uri);
   void window
     .showInformationMessage(l10n.t('Saved {0}.', path), ...buttons)
-    .then((clicked) => (clicked ? openPage(uri) : undefined));
+    .then((clicked) => (clicked ? open() : undefined));
 }
 
 async function openPage(uri: Uri): Promise<void> {

@@ -101,5 +101,7 @@ export function withParts(run: Shown | undefined, fail: readonly string[]): Show
 /** Returns the run after a choice in a switch. */
 export function runSwitched(run: Shown, { key, value }: SwitchMessage): Shown {
   const { pdLeader: _, ...rest } = run;
-  return value === '' ? rest : { ...rest, [key]: value };
+  if (value !== '') return { ...rest, [key]: value };
+  const { stop: _stop, ...withoutStop } = rest;
+  return key === 'stop' ? withoutStop : rest;
 }

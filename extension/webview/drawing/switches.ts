@@ -1,6 +1,6 @@
-/** Runs inside the report's page, and connects the switches of the line "Simulated: …". */
+/** Runs inside the report's page, and connects the lists above the headline of a simulation or a maintenance. */
 import { on, prepare } from '../../../server/src/protocol/page-events';
-import type { SwitchMessage } from '../messages';
+import { type SwitchMessage, switchKeys } from '../messages';
 
 const switches = '.down select';
 
@@ -12,7 +12,11 @@ export function connectSwitches(send: (message: SwitchMessage) => void): void {
     select.selectedIndex = [...select.options].findIndex(({ defaultSelected }) => defaultSelected);
   });
   on('change', switches, (select) => {
-    if (select instanceof HTMLSelectElement)
-      send({ type: 'switch', key: select.name === 'how' ? 'how' : 'pdLeader', value: select.value });
+    const key = switchKeys.find((known) => known === select.getAttribute('name'));
+    // Several lists may name the parts that stop. If the first says "all", the others no longer count.
+    const values = [
+      ...(select.closest('.down')?.querySelectorAll<HTMLSelectElement>(`[name=${key}]`) ?? []),
+    ].map(({ value }) => value);
+    if (key) send({ type: 'switch', key, value: values[0] ? values.filter(Boolean).join() : '' });
   });
 }

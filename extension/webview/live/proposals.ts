@@ -27,9 +27,13 @@ export class Proposals {
     return isEmpty(draft) ? undefined : { cluster, wanted: valuesOf(draft) };
   }
 
-  /** Returns false for a run in another cluster, and for a scenario, which names its own files. */
-  canRun({ scenario, compared, cluster = this.triedCluster }: Shown = {}): boolean {
-    return (scenario ?? compared?.scenario) === undefined && cluster === this.triedCluster;
+  /** Returns false for a run in another cluster, for a scenario, which names its own files, and for a maintenance of real machines. */
+  canRun({ scenario, compared, operation, cluster = this.triedCluster }: Shown = {}): boolean {
+    return (
+      operation !== 'maintenance' &&
+      (scenario ?? compared?.scenario) === undefined &&
+      cluster === this.triedCluster
+    );
   }
 
   /** Ends a stored proposal that was applied or kept. Its page may be gone before it can report that. */

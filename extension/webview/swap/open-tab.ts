@@ -10,7 +10,7 @@ export const topicEvent = 'topic';
 export function openReportTab(place: ReportPlace): void {
   const tab = tabOf(place);
   const simulatedCluster =
-    tab === 'failures' ? document.querySelector('.simulation')?.closest('.cluster') : null;
+    tab === 'failures' ? document.querySelector('.simulation, .maintenance')?.closest('.cluster') : null;
   const cluster = simulatedCluster ?? document.querySelector('.cluster.open:not(#clusters)') ?? document;
   cluster.querySelector<HTMLElement>(`[role=tab][data-tab=${tab}]`)?.click();
   if (tab === 'capacity' && place !== tab)

@@ -1,6 +1,6 @@
 /** Builds the links and the arguments with which hovers and lenses run a command. */
 
-import { type Cluster, clusterId, sizeKeys } from '#core/input';
+import { type Cluster, clusterId, type Instance, sizeKeys } from '#core/input';
 import { commands } from '../protocol/requests';
 
 /** Returns the arguments of the command that asks for a key. The data is asked in the form, which offers its measures. */
@@ -13,6 +13,11 @@ export function askLink(uri: string, cluster: Cluster, key: string | undefined):
   return key === undefined
     ? commandUri(commands.measureSample, uri, clusterId(cluster))
     : commandUri(commands.sizeCluster, ...askArguments(uri, key, cluster));
+}
+
+/** Returns the arguments of the command that plans the stop of an instance's machine. A Pod's line stands for all Pods. */
+export function maintenanceArguments(uri: string, cluster: Cluster, { host }: Instance): string[] {
+  return [uri, cluster.kubernetes || host === undefined ? '' : `machine=${host.value}`, clusterId(cluster)];
 }
 
 export function commandUri(command: string, ...args: unknown[]): string {

@@ -102,6 +102,7 @@ export const jobTexts = {
   editForm: tr('the proposal'),
   editProblems: tr('the proposal'),
   savedReport: tr('the report'),
+  maintenanceMarkdown: tr('the report'),
   tree: tr('the cluster view'),
   verdict: tr('the verdict'),
   survival: tr('what the cluster survives'),

@@ -4,16 +4,16 @@ export interface OutcomeLine {
   readonly uri?: string;
   /** The line, counted from 0. */
   readonly line: number;
-  /** For an instance that is down, the last line of its entry. */
+  /** For an instance that is down or stopped, the last line of its entry. */
   readonly lastLine?: number;
   readonly text: string;
   /** A longer text for the hover, in Markdown. */
   readonly hover: string;
   /**
    * Selects the colour. `filling` is a warning, `full` a severe warning, `grows` means more load, `same` is neutral,
-   * and `met` is a success.
+   * `met` is a success, and `stopped` is the chosen wave of a maintenance.
    */
-  readonly state: 'failed' | 'filling' | 'full' | 'grows' | 'same' | 'met';
+  readonly state: 'failed' | 'filling' | 'full' | 'grows' | 'same' | 'met' | 'stopped';
   /** The ids of the line's instances that are down at the end. */
   readonly down?: readonly string[];
   /** The ids of those that run, but are cut off from the majority at the end. */

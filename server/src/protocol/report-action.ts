@@ -1,7 +1,7 @@
 /** This module defines the request behind the report's buttons that change files. */
 
 import type { TextEdit } from 'vscode-languageserver';
-import type { NewFile, TopologyQuestion, WorkDone } from './requests';
+import type { NewFile, Run, TopologyQuestion, WorkDone } from './requests';
 import type { AlternativeAction, PlanView, Rollout, WantedValues, WhatIfAction } from './what-if';
 
 /**
@@ -31,7 +31,13 @@ export type ReportAction =
   | WhatIfAction
   | AlternativeAction
   | PurchaseRequestAction
-  | SaveReportAction;
+  | SaveReportAction
+  | MaintenanceAction;
+
+/** The action that returns a maintenance with all its commands, as Markdown to save. */
+export interface MaintenanceAction extends Pick<Run, 'stop' | 'duration'> {
+  readonly kind: 'maintenance';
+}
 
 /** The action that returns the purchase request as a page to save. It names the plan that is on the screen. */
 export interface PurchaseRequestAction {
@@ -115,11 +121,12 @@ export interface SavedPage {
   readonly html: string;
 }
 
-/** A question, an edit, a page, an unsaved file, a change to plan, or a message that says why there is none of these. */
+/** A question, an edit, a page or Markdown to save, an unsaved file, a change to plan, or a message that says why there is none of these. */
 export type ReportActionAnswer =
   | { readonly question: TopologyQuestion }
   | ActionEdit
   | { readonly page: SavedPage }
+  | { readonly markdown: NewFile }
   | { readonly file: NewFile }
   | { readonly rollout: Rollout }
   | { readonly message: string };

@@ -200,7 +200,7 @@ export interface Shown extends Run {
   readonly compared?: Run;
 }
 
-export const runOperations = ['restart', 'scaleIn', 'growth', 'write'] as const;
+export const runOperations = ['restart', 'scaleIn', 'growth', 'write', 'maintenance'] as const;
 
 /** The parameters of one simulation. Exactly one of `fail`, `operation` and `scenario` is set. */
 export interface Run {
@@ -212,8 +212,10 @@ export interface Run {
   readonly pdLeader?: string;
   /** True if the plan's writes continue during the failure. It requires `fail`. */
   readonly writes?: boolean;
-  /** `growth` simulates a year of the plan's growth, and `write` simulates a bulk load. */
+  /** `growth` simulates a year of the plan's growth, `write` a bulk load, and `maintenance` plans the waves of a stop. */
   readonly operation?: (typeof runOperations)[number];
+  /** For `maintenance`: what stops, as in `--stop`. The default is every machine, and `duration` is its `--for`. */
+  readonly stop?: string;
   /** For `restart` and `scaleIn`: the address of the store. The default is all TiKV stores. */
   readonly store?: string;
   /** This and the next two fields are the parameters of `write`. In a scenario file, `duration` is called `for`. */
@@ -245,7 +247,7 @@ export interface SimulateAnswer {
   readonly expect?: readonly (ExpectationLine & { readonly got: string; readonly ok: boolean })[];
   /** The outcomes to draw on the lines of the instances and of the scenario. */
   readonly lines: readonly OutcomeLine[];
-  /** The same for each step of the simulation. `lines` are those of the last. */
+  /** The same for each step, of which `lines` is the last. A wave of maintenance has only the lines that differ. */
   readonly stepLines?: readonly (readonly OutcomeLine[])[];
   /** The whole report including the simulation, as in `ReportAnswer`. */
   readonly html: string;
@@ -346,6 +348,8 @@ export const commands = {
   explainRule: 'regionwise.explainRule',
   /** Takes `[uri: string, fail: string | string[], cluster?: string]`. Without `fail`, the user chooses what fails. */
   simulateFailure: 'regionwise.simulateFailure',
+  /** Takes `[uri: string, stop?: string, cluster?: string]`. Without `stop`, every machine stops. */
+  planMaintenance: 'regionwise.planMaintenance',
   /** Takes `[uri: string]`. A scenario is simulated. For a topology, the user first chooses a scenario. */
   playScenario: 'regionwise.playScenario',
   /** Takes `[uri, key, cluster, 'alone']`, and asks only for `key`. Without `alone`, VS Code shows it in the whole form. */

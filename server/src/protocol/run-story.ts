@@ -14,8 +14,10 @@ export interface RunStory {
   readonly lens: string;
   /** The hints that stand at every step: the verdict, and a guess. */
   readonly hints: readonly OutcomeLine[];
-  /** One entry for each of `stepLines`. */
+  /** One entry for each of `stepLines`, or none if the lenses do not follow the steps. */
   readonly steps: readonly StoryStep[];
+  /** True if `lines` stand at every step, except on the lines that the step has. */
+  readonly keepsLines?: true;
 }
 
 export interface StoryStep {
@@ -41,5 +43,9 @@ export interface ToldRun {
 
 /** Returns all hints of a step, or without `step` those of the end. */
 export function hintsAt({ lines = [], stepLines, story }: ToldRun, step?: number): OutcomeLine[] {
-  return [...(story?.hints ?? []), ...((step === undefined ? undefined : stepLines?.[step]) ?? lines)];
+  const own = (step === undefined ? undefined : stepLines?.[step]) ?? lines;
+  const keyOf = ({ uri, line }: OutcomeLine) => `${line} ${uri}`;
+  const taken = new Set(own.map(keyOf));
+  const kept = story?.keepsLines ? lines.filter((one) => !taken.has(keyOf(one))) : [];
+  return [...(story?.hints ?? []), ...own, ...kept];
 }

@@ -11,6 +11,7 @@ import { drawCluster } from './drawing';
 import { failuresSection } from './failures';
 import { findingsOutcome } from './findings';
 import type { View } from './links';
+import { maintenanceSection, type ShownMaintenance } from './maintenance/section';
 import { html, type Markup } from './markup';
 import { overviewSection } from './overview/section';
 import { realStateAppearance } from './present-look';
@@ -62,12 +63,13 @@ interface SectionState {
   /** True if the report has no other cluster. */
   readonly isAlone: boolean;
   readonly proposed?: ProposedReport | undefined;
+  readonly maintenance?: ShownMaintenance | undefined;
 }
 
 export function clusterSection(
   cluster: ClusterReport,
   view: View,
-  { tab: wantedTab, isOpen, isAlone, proposed }: SectionState,
+  { tab: wantedTab, isOpen, isAlone, proposed, maintenance }: SectionState,
 ): Markup {
   const { id, language } = view;
   const { size } = cluster;
@@ -87,9 +89,11 @@ export function clusterSection(
       viewOf('overview'),
       wantedTab === 'findings',
     ),
-    failures: failuresSection(shown, outcomes.failures, viewOf('failures'), () =>
-      clusterDrawing(shown, viewOf('failures')),
-    ),
+    failures: maintenance
+      ? maintenanceSection(maintenance, viewOf('failures'))
+      : failuresSection(shown, outcomes.failures, viewOf('failures'), () =>
+          clusterDrawing(shown, viewOf('failures')),
+        ),
     capacity:
       size !== undefined
         ? capacitySection(size, cluster, capacityView(cluster, viewOf('capacity')))

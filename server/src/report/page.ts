@@ -9,6 +9,7 @@ import { clusterSection, tabHeadlinesOf, tabNames } from './cluster';
 import type { ProposedReport } from './compare/version';
 import { findingList } from './findings';
 import type { Links, View } from './links';
+import type { ShownMaintenance } from './maintenance/section';
 import { html, type Markup, prose, trusted } from './markup';
 import { statusSign } from './screen/heading';
 import { pageScript } from './script';
@@ -38,6 +39,7 @@ export interface PageOptions extends Links, Pick<View, 'down' | 'folds'> {
   /** The tab to open. The default is the simulation's tab, or else the overview or the cluster list. */
   readonly tab?: ReportTab | undefined;
   readonly proposed?: ProposedReport | undefined;
+  readonly maintenance?: ShownMaintenance | undefined;
 }
 
 /**
@@ -46,12 +48,12 @@ export interface PageOptions extends Links, Pick<View, 'down' | 'folds'> {
  */
 export function reportPage(
   data: ReportData,
-  { tab, proposed, ...links }: PageOptions = {},
+  { tab, proposed, maintenance, ...links }: PageOptions = {},
   shownRuns?: Shown,
 ): string {
   const { language, clusters, otherFiles, madeBy } = data;
   const hasOneCluster = clusters.length === 1;
-  const simulatedIndex = clusters.findIndex(({ simulations }) => simulations?.length);
+  const simulatedIndex = clusters.findIndex((one) => one.simulations?.length || one === maintenance?.report);
   // The index of the cluster that the page opens with, or -1 for the list of clusters.
   const openIndex = simulatedIndex < 0 && (hasOneCluster || tab !== undefined) ? 0 : simulatedIndex;
   const viewOf = (id: string): View => ({ ...links, language, id });
@@ -67,6 +69,7 @@ export function reportPage(
         isOpen: index === openIndex,
         isAlone: hasOneCluster,
         proposed: proposal?.id === cluster.id ? proposal : undefined,
+        maintenance: cluster === maintenance?.report ? maintenance : undefined,
       },
     ),
   );

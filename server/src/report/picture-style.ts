@@ -16,7 +16,7 @@ const axisLabelRules = axisWidthsPx
  */
 export const pictureStyle = `
 ${gridStyle}
-[data-stale=run] .panel :is(.down, .verdict:not(.early), .about, .tiles, .effects, .course, .told, .tasks, .regions tbody, .story, .answer, .notes, .legend, .chart, .moment, .next, :not(.next) > details) { opacity: .35; }
+[data-stale=run] .panel :is(.down, .verdict:not(.early), .about, .tiles, .effects, .course, .wave-chooser, .told, .tasks, .regions tbody, .story, .answer, .notes, .legend, .chart, .moment, .next, :not(.next) > details) { opacity: .35; }
 .popup { position: absolute; z-index: 3; width: max-content; min-width: 220px; max-width: min(400px, 100%); padding: 10px 14px 12px; border: 1px solid var(--line); border-radius: 8px;
   background: var(--raised); box-shadow: 0 6px 24px rgb(0 0 0 / .22); font-size: 13px; }
 .popup dl { display: grid; grid-template-columns: auto 1fr; gap: 2px 12px; margin-top: 6px; align-items: baseline; }

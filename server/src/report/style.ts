@@ -2,6 +2,7 @@ import { barStyle } from './capacity/bar-style';
 import { whatIfStyle } from './capacity/what-if-style';
 import { designStyle } from './compare/style';
 import { courseStyle } from './course/style';
+import { maintenanceStyle } from './maintenance/style';
 import { pictureStyle } from './picture-style';
 import { screenStyle } from './screen/style';
 
@@ -163,6 +164,7 @@ details > div { margin-bottom: 14px; overflow-x: auto; font-size: 13px; }
 ${screenStyle}
 ${pictureStyle}
 ${courseStyle}
+${maintenanceStyle}
 ${barStyle}
 ${whatIfStyle}
 ${designStyle}

@@ -360,6 +360,7 @@ const commandTests: Record<keyof typeof commands, [args: () => unknown[], expect
   showReport: [() => [uri], /class="topology".*10\.1\.3\.12/s],
   explainRule: [() => ['labels/value-slip'], /`labels\/value-slip` · warning/],
   simulateFailure: [() => [uri, 'zone=z3'], /Failure of z3/],
+  planMaintenance: [() => [uri, 'zone=z3'], /Maintenance of Zone z3 for 15 min/],
   playScenario: [() => [client.openAt(scenario, files.get(scenario) ?? '')], /Scenario outage/],
   sizeCluster: [() => [client.open(healthy)], /topology\.plan\.yaml.*data: 500 GB/],
   measureSample: [() => [uri], /regionwise import/],

@@ -35,7 +35,8 @@ export function actionHost(
       return 'done';
     },
     show: showNotice,
-    savePage: async ({ name, html }) => download(name, html, 'text/html'),
+    savePage: async ({ name, text }) =>
+      download(name, text, name.endsWith('.md') ? 'text/markdown' : 'text/html'),
     openFile: async ({ name, text }) => download(name, text, 'application/yaml'),
     showChangePlan: (params) => change.show(params),
   };

@@ -1,14 +1,19 @@
 import type { CancellationToken, Position } from 'vscode-languageserver';
 import { takeDownLines } from '#core/answers';
+import { tr, translate } from '#core/base';
 import { type Instance, isIn } from '#core/input';
 import { inlineMarkdown } from '#core/present';
 import type { SimulatedDown } from '../../protocol/clusters';
+import { commands } from '../../protocol/requests';
+import { commandUri, maintenanceArguments } from '../command-links';
 import { toRange, touches } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import { answerWhenIdle } from '../idle-answer';
 import { simulationsOfCluster } from '../requests/clusters';
 import { languageOf, type Session } from '../session';
 import { clustersOfDocument } from '../work/document-clusters';
+
+const planIt = tr('Plan maintenance');
 
 /**
  * Returns the hover for a machine's address, which says whether the machine can be taken down now. A node counts as
@@ -42,8 +47,16 @@ export async function takeDownHover(
     );
     const takeDown = answers?.get(instance.id);
     if (takeDown === undefined) return [];
-    const [answer, ...notes] = takeDownLines(takeDown, languageOf(session, document.uri)).map(inlineMarkdown);
-    return [`**${answer}**\n\n${notes.join(' ')}`];
+    const language = languageOf(session, document.uri);
+    const [answer, ...notes] = takeDownLines(takeDown, language).map(inlineMarkdown);
+    // The maintenance would not count what a simulation has failed, and so could contradict this answer.
+    const hasLink = session.client.followsCommandLinks && simulatedFailures.length === 0;
+    const target = commandUri(
+      commands.planMaintenance,
+      ...maintenanceArguments(document.uri, cluster, instance),
+    );
+    const link = hasLink ? [`[${translate(planIt, language)}](${target})`] : [];
+    return [`**${answer}**\n\n${[...notes, ...link].join(' ')}`];
   }
   return [];
 }

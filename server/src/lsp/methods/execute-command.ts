@@ -8,6 +8,7 @@ import { explainRule } from '../commands/explain-rule';
 import { measureSample } from '../commands/measure-sample';
 import { newScenario } from '../commands/new-scenario';
 import { design, newTopology } from '../commands/new-topology';
+import { planMaintenance } from '../commands/plan-maintenance';
 import { runScenario } from '../commands/run-scenario';
 import { showMessage } from '../commands/show-message';
 import { showReport } from '../commands/show-report';
@@ -22,6 +23,7 @@ type CommandHandler = (session: Session, args: readonly unknown[], token: Cancel
 const commandHandlers: Readonly<Record<(typeof commands)[keyof typeof commands], CommandHandler>> = {
   [commands.showReport]: showReport,
   [commands.simulateFailure]: simulateFailure,
+  [commands.planMaintenance]: planMaintenance,
   [commands.playScenario]: runScenario,
   [commands.explainRule]: explainRule,
   [commands.sizeCluster]: sizeCluster,

@@ -1,4 +1,4 @@
-/** Offers simulations as code actions: of the failure that a finding makes fatal, and of the machine on a line. */
+/** Offers simulations as code actions: of the failure that a finding makes fatal, and of the machine on a line, with its maintenance. */
 
 import type { CodeAction, CodeActionParams } from 'vscode-languageserver';
 import { absolute, formatIn, type Language, type Place, tr, translate } from '#core/base';
@@ -7,6 +7,7 @@ import { type Cluster, clusterId, isIn } from '#core/input';
 import { unanswerable } from '#core/workspace';
 import type { FailurePart } from '../../protocol/failure-menu';
 import { commands } from '../../protocol/requests';
+import { maintenanceArguments } from '../command-links';
 import { coversLine, isInvoked, toRange, touches } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import { askOnce } from '../idle-answer';
@@ -50,11 +51,13 @@ export async function failureAction(
 
 const simulateLoss = tr('Simulate a failure: {part}');
 
+const maintenanceTitles = { all: tr('Plan maintenance'), one: tr('Plan maintenance: {machine}') };
+
 /**
- * Returns the actions that fail the machine on a line, and each location around it. They are offered only if the user asks,
- * because every line would otherwise get a light bulb.
+ * Returns the actions that fail the machine on a line, and each location around it, and the one that plans its stop.
+ * They are offered only if the user asks, because every line would otherwise get a light bulb.
  */
-export function machineFailures(
+export function machineActions(
   session: Session,
   document: OpenDocument,
   { range, context }: CodeActionParams,
@@ -67,12 +70,17 @@ export function machineFailures(
     // All Pods of a component share their lines, and the first stands for them.
     const instance = cluster.instances.find(({ place }) => isHere(place));
     if (instance === undefined || cluster.fragment || unanswerable(cluster, analysis)) return [];
-    return partsAround(cluster, instance.id, language).map(({ path, label }) => {
+    const failures = partsAround(cluster, instance.id, language).map(({ path, label }) => {
       const title = formatIn(language)(simulateLoss, { part: label });
       const args = failureArguments(document.uri, path, clusterId(cluster));
       // It is neither a fix nor a refactoring, so it has no kind.
       return { title, command: { title, command: commands.simulateFailure, arguments: args } };
     });
+    const args = maintenanceArguments(document.uri, cluster, instance);
+    const title = formatIn(language)(maintenanceTitles[args[1] ? 'one' : 'all'], {
+      machine: instance.host?.value ?? '',
+    });
+    return [...failures, { title, command: { title, command: commands.planMaintenance, arguments: args } }];
   });
 }
 

@@ -74,7 +74,7 @@ export async function makeReport(
   if (session.documents.read(document).kind === 'none') return undefined;
   const { path, uri } = document;
   // A simulation only adds to the page, so it does not ask git again.
-  if (options.played === undefined || !boughtVersions.has(document))
+  if (options.shown === undefined || !boughtVersions.has(document))
     boughtVersions.set(document, await readBoughtVersion(session, document));
   const jobParams = {
     bought: boughtVersions.get(document),
@@ -86,6 +86,30 @@ export async function makeReport(
     ...options,
   };
   return session.jobRunner.run({ job: 'report', params: jobParams, document, token, onProgress });
+}
+
+/** The most times that a report is built while the user keeps typing. */
+const maxTries = 3;
+
+/** Builds the report again if the document changes meanwhile. Its outcomes fit the lines only if it `isCurrent`. */
+export async function makeCurrentReport(
+  ...[session, document, ...rest]: Parameters<typeof makeReport>
+): Promise<{ readonly built: BuiltReport | undefined; readonly isCurrent: boolean }> {
+  for (let tries = 1; ; tries++) {
+    const { revision } = document;
+    const built = await makeReport(session, document, ...rest);
+    const isCurrent = document.revision === revision;
+    if (built === undefined || isCurrent || tries === maxTries) return { built, isCurrent };
+  }
+}
+
+/** Returns a function that replaces a mark's path by a URI. The document needs none, and an unknown file drops the mark. */
+export function withUriIn(document: OpenDocument, urisByPath: Readonly<Record<string, string>>) {
+  return <Mark>({ path, ...mark }: Mark & { readonly path: string }) => {
+    const uri = urisByPath[path];
+    if (path === document.path) return [mark];
+    return uri === undefined ? [] : [{ ...mark, uri }];
+  };
 }
 
 /** Returns the URI of each file that a page may link to, by path. */

@@ -19,8 +19,8 @@ import { messages, progressTexts } from '../messages';
 import { withProgress } from '../progress';
 import { languageOf, type Session } from '../session';
 import type { SimulatedAnswer } from '../work/failure';
-import type { BuiltReport } from '../work/report';
-import { fileUrisByPath, type JobControl, makeReport, toReportPage } from './report';
+import { answerMaintenance, planningText } from './maintenance';
+import { fileUrisByPath, type JobControl, makeCurrentReport, toReportPage, withUriIn } from './report';
 import { captionOf, storyVerdictOf } from './run-caption';
 import { validateTried } from './what-if';
 
@@ -29,13 +29,7 @@ const emptyAnswer: SimulateAnswer = { sentence: '', ok: false, lines: [], html: 
 /** The fraction of the progress bar that the simulation takes. The report takes the rest. */
 const simulationShare = 0.8;
 
-/**
- * The maximum number of times the report is built while the user keeps typing. After that, the instances get no
- * outcome lines.
- */
-const maxReportTries = 3;
-
-/** Answers `regionwise/simulate` by simulating a failure, an operation or a scenario, and building a report with it. */
+/** Answers `regionwise/simulate` with a report of a failure, an operation, a maintenance or a scenario. */
 export async function answerSimulate(
   session: Session,
   params: SimulateParams & ProposalParams & FoldParams,
@@ -46,15 +40,19 @@ export async function answerSimulate(
   // The language depends on the file's settings, which must be fetched if the file is not open.
   if (session.documents.get(uri) === undefined) await session.settings.fetch(uri);
   const language = languageOf(session, uri);
-  const progressMessage =
-    fail === undefined
+  const isMaintenance = params.operation === 'maintenance' && scenario === undefined;
+  const progressMessage = isMaintenance
+    ? message(planningText)
+    : fail === undefined
       ? message(progressTexts.run, { name: runName(params) })
       : message(progressTexts.failure, { fail: joinList(partNames(runName({ fail })), language) });
   const title = render(progressMessage, language);
   const answer = await withProgress(session, { title, params, token }, (...jobControl) =>
-    withRunDocument(session, uri, params, (document) =>
-      simulateAndReport(session, document, params, jobControl),
-    ),
+    withRunDocument(session, uri, params, async (document) => {
+      if (!isMaintenance) return simulateAndReport(session, document, params, jobControl);
+      const planned = await answerMaintenance(session, document, params, jobControl);
+      return planned && { ...emptyAnswer, ...planned };
+    }),
   );
   return answer === undefined ? notFound(session, uri, params) : answer;
 }
@@ -155,30 +153,24 @@ async function simulateAndReport(
   };
   const onReportProgress = (fraction: number) =>
     onProgress(simulationShare + (1 - simulationShare) * fraction);
-  let builtReport: BuiltReport | undefined;
-  let reportRevision: number;
-  let tries = 0;
-  // Rebuild the report if the document changes meanwhile, so that the outcomes refer to the current lines.
-  do {
-    reportRevision = document.revision;
-    builtReport = await makeReport(session, document, [token, onReportProgress], reportOptions);
-  } while (builtReport !== undefined && document.revision !== reportRevision && ++tries < maxReportTries);
+  const { built: builtReport, isCurrent } = await makeCurrentReport(
+    session,
+    document,
+    [token, onReportProgress],
+    reportOptions,
+  );
   if (builtReport === undefined) return null;
   const { failure } = builtReport;
   if (failure === undefined) return emptyAnswer;
   const { sentence, ok } = failure;
   const urisByPath = fileUrisByPath(session, document);
-  const withUri = <Mark>({ path, ...mark }: Mark & { readonly path: string }) => {
-    const otherUri = urisByPath[path];
-    if (path === document.path) return [mark];
-    return otherUri === undefined ? [] : [{ ...mark, uri: otherUri }];
-  };
+  const withUri = withUriIn(document, urisByPath);
   const isUneditedScenario = run.scenario !== undefined && document.revision === simulatedRevision;
   const annotations = isUneditedScenario
     ? scenarioAnnotations(result, eventsLine(session, document), language)
     : [];
   const scenarioLines = annotations.map((annotation) => ({ ...annotation, uri: document.uri }));
-  const { hints = [], steps = [] } = (document.revision === reportRevision && failure.inFiles) || {};
+  const { hints = [], steps = [] } = (isCurrent && failure.inFiles) || {};
   const stepLines = steps.map(({ lines }) => [...lines.flatMap(withUri), ...scenarioLines]);
   const story = {
     ...storyVerdictOf(run, result, language),

@@ -13,6 +13,7 @@ import { proposalChanges } from './proposal/changes';
 import { editForm } from './proposal/edit-form';
 import { purchasePlan, savedRequest } from './proposal/purchase-plan';
 import { report, savedReport } from './report';
+import { maintenanceMarkdown } from './simulation/maintenance';
 import { buttonChanges } from './sizing/button-changes';
 import { lensEffect, sizeHover, sizeRows } from './sizing/size-rows';
 import { slowRules } from './sizing/slow-rules';
@@ -63,6 +64,7 @@ export const jobs = {
   proposalChanges,
   importInto,
   alertRules,
+  maintenanceMarkdown,
 };
 
 export type JobName = keyof typeof jobs;

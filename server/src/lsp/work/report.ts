@@ -1,4 +1,4 @@
-/** This module has the background job that builds the report page, optionally with finished simulations in it. */
+/** This module has the background job that builds the report page, optionally with finished simulations or a maintenance in it. */
 
 import { firstSyntaxError, type Language, remembered, render, syntaxRefusal, translate } from '#core/base';
 import type { Analysis } from '#core/check';
@@ -20,6 +20,8 @@ import type { JobParams } from './job-params';
 import { LruCache } from './lru-cache';
 import { openTried, type Tried } from './proposal/tried';
 import { type RunInFiles, runInFiles } from './simulation/in-files';
+import { chosenStop, planMaintenance } from './simulation/maintenance';
+import { type WavesInFiles, wavesInFiles } from './simulation/waves-in-files';
 
 export interface ReportJobParams extends JobParams {
   /** The result of the simulation to show in the report, as the JSON text of a `SimulateResult`. */
@@ -28,7 +30,7 @@ export interface ReportJobParams extends JobParams {
   readonly simulatedIn?: string;
   /** A second simulation to show for comparison, in the same form as `played`. */
   readonly compared?: string;
-  /** The parameters with which these simulations were requested. */
+  /** The parameters with which these simulations were requested. The job plans a maintenance itself. */
   readonly shown?: Shown;
   readonly tab?: ReportTab | undefined;
   /** The names of the open folds, if the other costly ones are to stay empty. */
@@ -55,6 +57,8 @@ export interface BuiltReport {
     /** Absent for a proposal. */
     readonly inFiles?: RunInFiles;
   };
+  /** Set if a maintenance was requested. With a problem, `html` is empty. */
+  readonly maintenance?: WavesInFiles | { readonly problem: string };
 }
 
 /**
@@ -120,6 +124,20 @@ export function* report(
     ...new Set(shownClusters.flatMap((one) => [...filesAbout(one, analysis), planPath(one.path)])),
   ];
   const pageInfo = { title, paths, broken: brokenFile(analysis, [path, ...paths], language) };
+  if (requestedRuns?.operation === 'maintenance') {
+    const planned = yield* planMaintenance(analysis, { ...requestedRuns, path, language });
+    if ('problem' in planned) return { ...pageInfo, html: '', maintenance: planned };
+    const { cluster, result } = planned;
+    const report = data.clusters.find(
+      (one) => one.id === clusterId(cluster) && filesOf(cluster).includes(one.path),
+    );
+    const maintenance = report && { report, result, chosen: chosenStop(cluster, requestedRuns, language) };
+    return {
+      ...pageInfo,
+      html: reportPage(data, { ...options, maintenance }, requestedRuns),
+      maintenance: wavesInFiles(analysis, planned, language),
+    };
+  }
   if (resultJson === undefined) return { ...pageInfo, html: reportPage(data, options) };
   const result = fromRemarkedJson<SimulateResult>(resultJson);
   const cluster = simulated.clusters.find(

@@ -5,9 +5,11 @@ import { connectFailures } from './failures';
 import { connectNames } from './names';
 import { connectTabs } from './tabs';
 import { connectTimelines } from './timeline';
+import { connectWaves } from './waves';
 
 connectTabs();
 connectTimelines();
+connectWaves();
 connectFailures();
 connectChart();
 connectCopy();

@@ -66,13 +66,15 @@ function open(timeline: HTMLElement): void {
   const position = { text, moments, now };
   positions.set(timeline, position);
   show(timeline, now);
-  // An editor's script may come after this one.
-  if (document.readyState === 'loading') addEventListener('DOMContentLoaded', () => announce(position.now));
-  else announce(now);
+  announceStep(() => position.now.step);
 }
 
-function announce({ step: index }: Moment): void {
-  document.dispatchEvent(new CustomEvent('regionwise-step', { detail: { index } }));
+/** Tells the editor which step the page shows. Its script may come after this one, so a page that is loading waits. */
+export function announceStep(indexNow: () => number): void {
+  const announce = () =>
+    document.dispatchEvent(new CustomEvent('regionwise-step', { detail: { index: indexNow() } }));
+  if (document.readyState === 'loading') addEventListener('DOMContentLoaded', announce);
+  else announce();
 }
 
 function show(timeline: Element, moment: Moment, isPlaying = false): void {
@@ -81,7 +83,7 @@ function show(timeline: Element, moment: Moment, isPlaying = false): void {
   const isNewStep = position.now.step !== moment.step;
   [position.now, position.isPaused] = [moment, false];
   drawMoment(timeline, moment, isPlaying);
-  if (isNewStep) announce(moment);
+  if (isNewStep) announceStep(() => moment.step);
 }
 
 /** Plays from before the failure, or from a pause, to the last step. With reduced motion, it shows only the steps. */

@@ -25,8 +25,8 @@ export const courseStyle = `
 [data-part-down]:disabled { cursor: default; }
 [data-part-down]:enabled::after { content: " ×"; }
 .run-acts { display: flex; align-self: start; gap: 14px; margin-left: auto; }
-:is(.simulation, .survival) .question .again { padding: 3px 0; border: 0; font-size: 13px; }
-:is(.simulation, .survival) .question .again:hover { text-decoration: underline; }
+:is(.simulation, .survival, .maintenance) .question .again { padding: 3px 0; border: 0; font-size: 13px; }
+:is(.simulation, .survival, .maintenance) .question .again:hover { text-decoration: underline; }
 :is(.simulation, .survival) .about { min-height: 2.9em; }
 @media screen and (scripting: enabled) {
   .simulation .verdict { position: sticky; top: var(--below-header, 48px); z-index: 1; background: var(--bg); box-shadow: 0 -4px 0 4px var(--bg); }

@@ -39,6 +39,12 @@ export interface DrawingAppearance {
   readonly showsRealState?: true;
   /** Returns true for an instance that a proposal adds. */
   readonly isNew?: (instance: TopologyInstance) => boolean;
+  /** Returns a node's further attributes, and the words that replace its figure. */
+  readonly tagOf?: (
+    instance: TopologyInstance,
+  ) => { readonly attributes: Markup; readonly text: string | undefined } | undefined;
+  /** True if `tagOf` has words, for which the nodes need room. */
+  readonly hasTags?: boolean;
   /** Returns a zone's remark, in place of that of the healthy cluster. */
   readonly remarkOf?: (zone: PictureZone) => ZoneRemark | undefined;
   /** Returns what a zone gets besides its nodes: attributes, and markup beside its name. */

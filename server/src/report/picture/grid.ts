@@ -50,7 +50,7 @@ export function drawPicture(
     ...legend(limit, context),
     hint && html`<span class="aside">${hint}</span>`,
   ];
-  const cards = html`<div class="cards ${density}${zoneCount > maxColumns ? ' wrapped' : ''}"${limit === undefined ? undefined : html` data-limit="${levelOf(percentOf(limit))}"`}>${cities.map((city) => frame(city, context))}${bucket(context)}</div>`;
+  const cards = html`<div class="cards ${density}${zoneCount > maxColumns ? ' wrapped' : ''}${appearance.hasTags ? ' tagged' : ''}"${limit === undefined ? undefined : html` data-limit="${levelOf(percentOf(limit))}"`}>${cities.map((city) => frame(city, context))}${bucket(context)}</div>`;
   return [cards, foot.some(Boolean) ? html`<figcaption>${foot}</figcaption>` : undefined];
 }
 

@@ -169,7 +169,7 @@ function box({ instance, machine, isAlone }: Placed, name: string | undefined, c
   const state = context.stateOf?.(instance);
   const isNew = context.isNew?.(instance);
   return part(
-    html`class="${isStore(instance) ? 'store' : 'chip'} ${classOf(instance)}${isNew ? ' new' : ''}" title="${tooltip}${machine.hardware && html`&#10;${machine.hardware}`}" data-node="${context.nodeNumbers.get(instance)}"${fill === undefined ? undefined : html` data-fill="${levelOf(percentOf(fill))}"`}${state && html` data-state="${state}"`}${before === undefined ? undefined : html` data-was="${levelOf(percentOf(before))}"`}`,
+    html`class="${isStore(instance) ? 'store' : 'chip'} ${classOf(instance)}${isNew ? ' new' : ''}" title="${tooltip}${machine.hardware && html`&#10;${machine.hardware}`}" data-node="${context.nodeNumbers.get(instance)}"${fill === undefined ? undefined : html` data-fill="${levelOf(percentOf(fill))}"`}${state && html` data-state="${state}"`}${before === undefined ? undefined : html` data-was="${levelOf(percentOf(before))}"`}${context.tagOf?.(instance)?.attributes}`,
     machineButton ??
       buttons.attributesFor(
         labelled(tooltip),
@@ -184,7 +184,12 @@ function box({ instance, machine, isAlone }: Placed, name: string | undefined, c
  * Returns the fill of a store's disk, or the use of a TiDB's CPU. It stands beside the node's button, whose label would
  * hide it from a screen reader. A narrow node hides the words in `i`.
  */
-function figureOf(instance: TopologyInstance, { cpu, fillOf, isNew, language }: Context): Markup | undefined {
+function figureOf(
+  instance: TopologyInstance,
+  { cpu, fillOf, isNew, tagOf, language }: Context,
+): Markup | undefined {
+  const tag = tagOf?.(instance)?.text;
+  if (tag !== undefined) return html`<small class="tag">${tag}</small>`;
   if (isNew?.(instance)) return html`<small>${translate(messages.isNew, language)}</small>`;
   const fill = fillOf?.(instance);
   if (fill !== undefined && fill > 1) return html`<small>${overfull}</small>`;

@@ -32,5 +32,5 @@ ${tasks}${buttons}${folds.some(Boolean) ? html`<div class="folds">${folds}</div>
 
 /** Returns the buttons that act on the whole answer, or undefined if there is none. */
 export function buttonRow(buttons: readonly (Markup | undefined)[]): Markup | undefined {
-  return buttons.some(Boolean) ? html`<p class="acts main-acts">${buttons}</p>` : undefined;
+  return buttons.some(Boolean) ? html`<div class="acts main-acts">${buttons}</div>` : undefined;
 }

@@ -2,7 +2,7 @@ const fold = ':is(.folds, .folds > div) > details';
 
 /** The main button is the first of the row of buttons, or else the first one in the list of tasks. */
 const firstTaskButton = `.first-screen:not(:has(.main-acts), .proposed:has([data-act]) ~ * *) > :is(.tasks, div:not(.picture, .folds)) li:has(> .act, > details):not(li:has(> .act, > details) ~ li, .later li)`;
-const mainButton = `.main-acts > .act:first-child, .proposed > [data-act], ${firstTaskButton} > p + :is(.act, details) > summary, ${firstTaskButton} > p + .act`;
+const mainButton = `.main-acts > .act:first-child, .main-acts > details:first-child > .act, .proposed > [data-act], ${firstTaskButton} > p + :is(.act, details) > summary, ${firstTaskButton} > p + .act`;
 
 /**
  * The styles of a first screen. `.question` has its controls, `.verdict` is the headline and `.about` its reason.
@@ -48,7 +48,8 @@ export const screenStyle = `
 .later > details > summary { flex: 1; padding: 4px 12px; color: var(--link); font-size: 13px; }
 .later .tasks { margin: 0; border-width: 1px 0 0; border-radius: 0; }
 .tasks .link { min-height: 0; line-height: inherit; }
-.acts.main-acts { gap: 8px; margin: 14px 0 0; }
+.acts.main-acts { align-items: start; gap: 8px; margin: 14px 0 0; }
+.main-acts > details { min-width: 0; border: 0; & > summary { list-style: none; } }
 ${mainButton} { border-color: var(--vscode-button-border, transparent); background: var(--vscode-button-background, #0b62d6); color: var(--vscode-button-foreground, #ffffff); }
 
 .folds { margin-top: 12px; }
@@ -64,8 +65,8 @@ ${fold} > div > :first-child { margin-top: 0; border-top: 0; }
 @supports selector(::details-content) {
   @media screen {
     .folds { display: flex; flex-wrap: wrap; gap: 0 18px; }
-    ${fold}, .tasks > li > details { display: contents; }
-    ${fold}::details-content, .tasks > li > details::details-content { order: 1; flex-basis: 100%; min-width: 0; }
+    ${fold}, :is(.tasks > li, .main-acts) > details { display: contents; }
+    ${fold}::details-content, :is(.tasks > li, .main-acts) > details::details-content { order: 1; flex-basis: 100%; min-width: 0; }
   }
 }
 /* Below a question, a float keeps room for a headline and a reason of two lines each, so that no answer moves the picture. */

@@ -15,6 +15,7 @@ const commands = [
   'regionwise.showReport',
   'regionwise.explainRule',
   'regionwise.simulateFailure',
+  'regionwise.planMaintenance',
   'regionwise.playScenario',
   'regionwise.sizeCluster',
   'regionwise.measureSample',

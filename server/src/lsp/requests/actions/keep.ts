@@ -1,12 +1,12 @@
-/** Handles the two buttons that save a page. */
+/** Handles the buttons that save a page. */
 
-import { tr } from '#core/base';
+import { tr, translate } from '#core/base';
 import type { Wanted } from '#core/generate';
 import { type Cluster, clusterId } from '#core/input';
-import type { ReportActionAnswer } from '../../../protocol/report-action';
+import type { MaintenanceAction, ReportActionAnswer } from '../../../protocol/report-action';
 import { withNonce } from '../../../report/page';
 import { readAlternatives } from '../../documents/alternatives';
-import { type ActionTarget, runForButton } from './target';
+import { type ActionTarget, pageOutdatedText, runForButton } from './target';
 
 const progressTitle = tr('Preparing the page');
 
@@ -40,8 +40,31 @@ export async function saveReportAction(target: ActionTarget): Promise<ReportActi
   return 'message' in ran ? ran : savedPage(path, 'report', ran.answer);
 }
 
+/** Returns a maintenance with all its commands, as the command line prints it in Markdown. */
+export async function saveMaintenanceAction(
+  target: ActionTarget,
+  { stop, duration }: MaintenanceAction,
+): Promise<ReportActionAnswer> {
+  const { document, language, cluster } = target;
+  const { path } = document;
+  if (cluster === undefined) return { message: translate(pageOutdatedText, language) };
+  const ran = await runForButton(target, progressTitle, 'maintenanceMarkdown', {
+    path,
+    language,
+    cluster: clusterId(cluster),
+    ...(stop !== undefined && { stop }),
+    ...(duration !== undefined && { duration }),
+  });
+  if ('message' in ran) return ran;
+  if ('problem' in ran.answer) return { message: ran.answer.problem };
+  return { markdown: { name: `${stemOf(path)}-maintenance.md`, text: ran.answer.text } };
+}
+
+function stemOf(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1).replace(/\.[^.]*$/, '');
+}
+
 export function savedPage(path: string, kind: string, html: string): ReportActionAnswer {
-  const stem = path.slice(path.lastIndexOf('/') + 1).replace(/\.[^.]*$/, '');
   // A static page needs no secret nonce.
-  return { page: { name: `${stem}-${kind}.html`, html: withNonce(html, 'regionwise') } };
+  return { page: { name: `${stemOf(path)}-${kind}.html`, html: withNonce(html, 'regionwise') } };
 }

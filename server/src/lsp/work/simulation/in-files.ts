@@ -39,7 +39,7 @@ const maxVerdictColumns = 50;
 
 const monitoringRoles: readonly string[] = ['monitoring', 'grafana', 'alertmanager'];
 
-type InFile<Mark> = Mark & { readonly path: string };
+export type InFile<Mark> = Mark & { readonly path: string };
 
 /** The hints and lenses of a simulation, each with the path of its file. */
 export interface RunInFiles {
@@ -63,13 +63,6 @@ export function runInFiles(
   const fileAt = (wanted: string | undefined) => analysis.files.find((file) => file.path === wanted);
   const scenario = fileAt(result.scenario)?.read.scenario;
   const cluster = scenario === undefined ? written : withScenarioInstances(written, scenario, analysis);
-  /** Returns the lines from one place to the end of another, or nothing if the file is unknown. */
-  const spans = (from: Place, to = from) => {
-    const index = analysis.lines.get(from.block.path);
-    if (index === undefined) return [];
-    const { first, last } = linesBetween(toRange(from, index), toRange(to, index));
-    return [{ path: from.block.path, line: first, lastLine: Math.max(first, last) }];
-  };
   const sections = sectionOutcomes(result, cluster, analysis.plans.get(written), language);
   const steps = result.steps.map(({ name, sentence, tMs }, step) => ({
     title:
@@ -81,7 +74,7 @@ export function runInFiles(
     tooltip: format(messages.step, { name, sentence }),
     lines: outcomeLines(result, cluster.instances, language, step).flatMap(
       ({ head, entry, state, text, detail, down, cutOff }) =>
-        spans(head, entry).map(({ lastLine, ...start }) => ({
+        spansIn(analysis, head, entry).map(({ lastLine, ...start }) => ({
           ...start,
           text,
           hover: detail,
@@ -92,7 +85,7 @@ export function runInFiles(
         })),
     ),
     sections: (sections[step] ?? []).flatMap(({ section, titles }) =>
-      spans(section.key, section.place).map((span) => ({ ...span, titles })),
+      spansIn(analysis, section.key, section.place).map((span) => ({ ...span, titles })),
     ),
   }));
   const whole = formatOutcome(result.outcome);
@@ -100,7 +93,7 @@ export function runInFiles(
   const hint = verdictHint(fileAt(path)?.parsed.text ?? '', colourOf(result), text, whole);
   // The guess stands at the first section that it is about, unless the verdict has that line.
   const guessed = (result.likely ? guessedSections(cluster) : [])
-    .flatMap(({ key }) => spans(key))
+    .flatMap(({ key }) => spansIn(analysis, key))
     .find((span) => span.path !== path || span.line !== hint.line);
   const [guess, hover] = cluster.kubernetes
     ? [messages.pods, messages.listPods]
@@ -113,6 +106,18 @@ export function runInFiles(
     ],
     steps,
   };
+}
+
+/** Returns the lines from one place to the end of another, or nothing if the file is unknown. */
+export function spansIn(
+  { lines }: Analysis,
+  from: Place,
+  to = from,
+): InFile<{ line: number; lastLine: number }>[] {
+  const index = lines.get(from.block.path);
+  if (index === undefined) return [];
+  const { first, last } = linesBetween(toRange(from, index), toRange(to, index));
+  return [{ path: from.block.path, line: first, lastLine: Math.max(first, last) }];
 }
 
 /** Returns the sections of the database that have a node whose zone is guessed. */
