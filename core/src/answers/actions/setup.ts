@@ -52,7 +52,8 @@ function withoutQuotedHeredoc(command: string): string {
 }
 
 /** Matches a word at the start of a command. `within MINUTES` runs the rest of its line as a command. */
-const commandWord = /(?<=^ *|\$\(|[|;&{] |\b(?:if|until|while|do|then|within \d+) )[a-z_]+(?= |$)/gm;
+const commandWord =
+  /\b[a-z_]+(?= |$)(?<=(?:^ *|\$\(|[|;&{] |\b(?:if|until|while|do|then|within \d+) )[a-z_]+)/gm;
 
 function wordsCalledBy(command: string): string[] {
   return withoutQuotedHeredoc(command).match(commandWord) ?? [];

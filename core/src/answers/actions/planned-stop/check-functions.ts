@@ -84,7 +84,7 @@ export const checkFunctions: ShellFunctions = {
       `members_stay '' && rows=$(store_rows "$1") || return`,
       `{ echo "$rows"; region_rows check pending-peer; region_rows check down-peer; } | awk '$1 == "wave" { wave[$2 ":behind"] = 1 }`,
       `  $1 == "wave" && $3 != "Up" { ${complaint(messages.storeDown, language, '$2, $3')} } $1 == "failed" { ${complaint(messages.noRegions, language)} }`,
-      '  $1 == "region" { for (i = 3; i <= NF; i++) if ($i in wave) behind++ }',
+      '  $1 == "region" { for (i = 3; i <= NF; i++) if (($i in wave) && !seen[$2, $i]++) behind++ }',
       `  END { if (behind) { ${complaint(messages.behind, language, 'behind')} } exit bad }'`,
     ],
   },

@@ -32,7 +32,6 @@ const titles = {
   start: tr('Start {names} again, and wait until the cluster has caught up.'),
   uncordon: tr('Uncordon {names}, and wait until the cluster has caught up.'),
   wait: tr('Wait until the cluster has caught up after the restart of {names}.'),
-  sync: tr('That includes the state sync of DR auto-sync.'),
   leadersReturn: tr('The leaders then return.'),
 };
 
@@ -52,6 +51,8 @@ const cautions = {
   ),
   localVolume: tr('A Pod with a local volume waits for its Node, so keep the Node and its disks.'),
   timedOut: tr('If a wait times out, stop nothing else. Find the cause, and run this step again.'),
+  lost: tr('If a node is lost for good, the last two lines end the eviction.'),
+  sync: tr('The wave ends only when DR auto-sync is in the state sync again.'),
   logLag: tr('After heavy writes, also wait until tikv_raftstore_log_lag has fallen in Grafana.'),
   earlyLeaders: tr(
     'TiDB Operator 2 lets the leaders return as soon as a Pod is back, before it has caught up.',
@@ -159,19 +160,15 @@ function startStep({ machines, stop, access, nodes }: Wave, skipsSync: boolean):
       ? message(titles.uncordon, { names: namesOf(drains) })
       : message(access.platform === 'tiup' ? titles.start : titles.wait, { names: namesOf(machines) });
   return {
-    title: paragraph([
-      title,
-      ...those(
-        [stop.awaitsSync, titles.sync],
-        [hasTikv && evictsLeaders(access, stop), titles.leadersReturn],
-      ),
-    ]),
+    title: paragraph([title, ...those([hasTikv && evictsLeaders(access, stop), titles.leadersReturn])]),
     chain: startAndWait(access, stop),
     access,
     nodes,
     isVital: true,
     cautions: those(
+      [stop.awaitsSync, cautions.sync],
       [true, cautions.timedOut],
+      [evictsLeaders(access, stop), cautions.lost],
       [hasTikv, cautions.logLag],
       [hasTikv && access.operator === 'v2', cautions.earlyLeaders],
       [hasTikv && skipsSync, cautions.noSync],
