@@ -29,6 +29,7 @@ import {
   measureOpen,
   measureStart,
 } from './language-server';
+import { measureMaintenance } from './maintenance';
 import { measureNetwork } from './network';
 import { measurePlacement } from './placement';
 import { measurePurchasePlan } from './purchase-plan/measure';
@@ -82,6 +83,7 @@ async function main(words: readonly string[]): Promise<void> {
     { name: 'policies', run: async () => measurePolicies() },
     { name: 'matrix', run: async () => measureMatrix() },
     { name: 'why', run: () => compareBuilds(async (build) => measureWhy(build)) },
+    { name: 'maintenance', run: () => compareBuilds(async (build) => measureMaintenance(build)) },
     { name: 'network', run: () => compareBuilds(async (build) => measureNetwork(build)) },
     { name: 'disks', run: () => compareBuilds(async (build) => measureUnequalDisks(build)) },
     { name: 'year', run: async () => measureYear() },

@@ -14,6 +14,7 @@ import { mayLoseQuorum } from '../judge/after-loss';
 import { acceptedModels, groupingDomains, modelsToJudge } from '../judge/losses';
 import { survivalModels } from '../judge/model';
 import { afterStop, lossByStop, stopDomainOf } from '../judge/planned/after-stop';
+import { suspectStoresOf } from '../judge/planned/lagging-peers';
 import { logFillTestOf } from '../size/verdict/outage-room';
 import type { Machine } from './machines';
 
@@ -79,7 +80,12 @@ export class StopJudge {
       }),
     );
     const stops = new Map<Machine, Stop>();
-    for (const domains of yield* groupingDomains(this.models, [...entries.keys()])) {
+    // The locations do not show which machines share Regions with a store that may be behind.
+    const groups =
+      suspectStoresOf(this.models[0]).length > 0
+        ? [...entries.keys()].map((domain) => [domain])
+        : yield* groupingDomains(this.models, [...entries.keys()]);
+    for (const domains of groups) {
       let shared: SharedState | undefined;
       for (const domain of domains) {
         const entry = entries.get(domain);

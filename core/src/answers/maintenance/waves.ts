@@ -10,7 +10,7 @@ import { atLikelyLocation, domainOf, type Node } from '../../model/description/n
 import type { ConditionName } from '../../model/results/outcome';
 import { busyShare } from '../../model/results/overload';
 import { storesInGuessedZones } from '../judge/guessed-zones';
-import { lagOf } from '../judge/planned/lagging-peers';
+import { lagOf, suspectStoresOf } from '../judge/planned/lagging-peers';
 import type { Machine } from './machines';
 import type { Stop, StopJudge } from './stops';
 
@@ -177,9 +177,9 @@ class WavePacker {
     const joined = yield* this.judge.judging([...(wave.stop?.machines ?? []), ...added]);
     const fault = this.faultOf(joined);
     if (fault === undefined) return joined;
-    // Saved Regions tell any two stores apart.
+    // Saved Regions and a store that is behind tell apart stores of the same shape.
     const [main] = this.judge.models;
-    if (fault !== 'quorums' || !(main.copysets || lagOf(main)))
+    if (fault !== 'quorums' || !(main.copysets || lagOf(main) || suspectStoresOf(main).length > 0))
       wave.refused.add(this.keyOf(added, fault === 'load' || fault === 'disks' ? 'equivalence' : 'shape'));
     return undefined;
   }

@@ -4,7 +4,8 @@ import { lazyFields, withFields } from '../../../base/collections/lazy-fields';
 import { remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
 import { spareMembers } from '../../../base/facts/majority';
-import { message, tr } from '../../../base/messages/message';
+import { type Message, message, tr } from '../../../base/messages/message';
+import { abbreviatedList } from '../../../base/messages/name-lists';
 import { guessedLoadIn } from '../../../model/capacity/guesses';
 import { hardUsagesWithout } from '../../../model/capacity/serving-load';
 import type { FailedDomain } from '../../../model/description/failures/failed-domain';
@@ -20,9 +21,12 @@ import { sharesOf } from '../copies/shares';
 import { nodesLost } from '../damage';
 import { chancesInAnyZones, rangeInAnyZones, storesInGuessedZones } from '../guessed-zones';
 import type { SurvivalModel } from '../model';
-import { lagOf } from './lagging-peers';
+import { lagOf, suspectStoresOf } from './lagging-peers';
 import { syncTestOf } from './synchrony';
 
+const caughtUp = tr(
+  'the replicas on {names} are up to date, although PD lists pending peers or a busy store there',
+);
 const inOneZone = tr('the TiKV Pods that are off run in one zone');
 
 /** Returns the nodes of a stop in the form that the judge takes. */
@@ -35,7 +39,24 @@ export function lossByStop(models: Models, domain: FailureDomain): AfterLoss {
   const failed = [domain];
   const after = afterLoss(models, failed, [failed], true);
   const quorums = quorumsInAnyZones(models[0], domain);
-  return quorums ? withFields(after, { quorums, isGuess: undefined }) : after;
+  if (quorums) return withFields(after, { quorums, isGuess: undefined });
+  const onlyIf = after.quorums.maxOffline === 0 && catchUpProviso(models, domain);
+  return onlyIf ? withFields(after, { quorums: { ...after.quorums, onlyIf } }) : after;
+}
+
+/** Returns what must hold if the stop needs a store that may be behind, as a clause that follows "if". */
+function catchUpProviso(models: Models, domain: FailureDomain): Message | undefined {
+  const [main] = models;
+  const suspects = suspectStoresOf(main).filter((store) => !domain.stores.includes(store));
+  if (suspects.length === 0 || domain.stores.length === 0) return undefined;
+  const failed = [{ ...domain, stores: [...domain.stores, ...suspects].sort((a, b) => a - b) }];
+  const names = abbreviatedList(
+    suspects.flatMap((store) => main.byRole.stores[store]?.id ?? []),
+    3,
+  );
+  return afterLoss(models, failed, [failed], true).quorums.maxOffline > 0
+    ? message(caughtUp, { names })
+    : undefined;
 }
 
 /** Returns the whole state during a stop. `loss` is `lossByStop` for its domain, or for an equivalent one. The `down` nodes are down already. */

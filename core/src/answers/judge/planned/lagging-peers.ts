@@ -1,7 +1,8 @@
-/** Counts the Regions that lose their majority only because a peer on a running store is pending or down. */
+/** Finds the running stores that are behind, and counts the Regions that lose their majority only because of that. */
 
 import { remembered } from '../../../base/collections/remembered';
 import type { Region } from '../../../engines/placement/model/region';
+import { membersAmong } from '../../../model/description/failures/levels';
 import type { Node } from '../../../model/description/nodes';
 import { CopysetBuilder } from '../copies/copyset-builder';
 import { Copysets } from '../copies/copysets';
@@ -50,6 +51,21 @@ export const lagOf = remembered(({ cluster, byRole, down }: SurvivalModel): Lag 
     offlineWithout: (stopped) =>
       share * (lagging.count([stopped]).unavailable - caughtUp.count([stopped]).unavailable),
   };
+});
+
+/**
+ * Returns the indexes of the running stores that may be behind, although no saved Regions show where. Since v7.1.6, a store
+ * reports that it is busy until it has applied its log after a start.
+ */
+export const suspectStoresOf = remembered(({ cluster, byRole, down }: SurvivalModel): readonly number[] => {
+  const suspects = cluster.stores.filter(({ reported }) => {
+    const { isBusy, pendingPeers = 0 } = reported?.status ?? {};
+    return isBusy || (pendingPeers > 0 && !cluster.regions?.isWhole);
+  });
+  return membersAmong(
+    byRole,
+    suspects.map(({ node }) => node),
+  ).stores.filter((store) => !down.has(store));
 });
 
 function isBehind({ pendingPeers, downPeers }: Region, peerId: number): boolean {

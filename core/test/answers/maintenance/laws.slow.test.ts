@@ -1,0 +1,161 @@
+import { strict as assert } from 'node:assert';
+import fc from 'fast-check';
+import { stringify } from 'yaml';
+import { judgingTakeDowns } from '#core/answers/maintenance/take-down';
+import { toEnd } from '#core/base/steps';
+import { openCluster } from '#core/commands/answer';
+import { type InputFile, type MaintenanceResult, simulate } from '#core/index';
+import { describeCluster } from '#core/model/description/describe';
+import { runs } from '../../../../tools/mocha/runs';
+import { questions } from '../agreement/drawn';
+import { realistic, filesOf as realisticFiles } from '../agreement/realistic';
+import { racked, rackedFiles } from '../one-figure/racked';
+import { filesOf, planned } from './clusters';
+
+const minute = 60_000;
+
+const clusters: fc.Arbitrary<readonly InputFile[]> = fc.oneof(
+  questions.map(({ files }) => files),
+  realistic.map(realisticFiles),
+  racked.map(rackedFiles),
+);
+
+const together = (files: readonly InputFile[], machines: readonly string[]) =>
+  planned(files, { stop: machines.map((name) => `machine=${name}`) });
+
+function described(files: readonly InputFile[]) {
+  const opened = openCluster(files, { language: 'en' });
+  assert.ok(opened.ok);
+  return describeCluster(opened.result.cluster, opened.result.plan);
+}
+
+/** Plays the waves with the given `max-store-down-time`, and returns true if data was offline. */
+function takesDataOffline(
+  files: readonly InputFile[],
+  { waves, forMs, path }: MaintenanceResult,
+  downTime: string | undefined,
+): boolean {
+  let atMs = minute;
+  const events = waves.flatMap(({ machines, ms }) => {
+    const [from, to] = [atMs, atMs + forMs];
+    atMs += ms;
+    const parts = machines.map((name) => `machine=${name}`).join();
+    return [
+      { at: `${from / 1000} s`, fail: parts },
+      { at: `${to / 1000} s`, heal: parts },
+    ];
+  });
+  const settings = downTime
+    ? [{ at: '0 s', do: 'set', config: { 'schedule.max-store-down-time': downTime } }]
+    : [];
+  const scenario = {
+    path: 'waves.scenario.yaml',
+    text: stringify({ topology: path, events: [...settings, ...events] }),
+  };
+  const answer = simulate([...files, scenario], { scenario: scenario.path });
+  assert.ok(answer.ok, answer.ok ? '' : answer.problem);
+  // An election ends within a minute, even if no leader has moved away first.
+  const points = answer.result.unavailable;
+  return points.some(
+    ({ tMs, share }, index) => share > 0 && (points[index + 1]?.tMs ?? Infinity) - tMs > minute,
+  );
+}
+
+const raisedDownTime = ({ waves }: MaintenanceResult) =>
+  /set max-store-down-time (\d+m)/.exec(JSON.stringify(waves[0]?.steps ?? []))?.[1];
+
+describe('the laws of maintenance', () => {
+  it('put every machine into one wave, or call it blocked or down', () => {
+    fc.assert(
+      fc.property(clusters, (files) => {
+        const { waves, blocked, down } = planned(files);
+        const all = new Set(
+          described(files).nodes.map(({ kubernetesNode, machineName }) => kubernetesNode ?? machineName),
+        );
+        const placed = [
+          ...waves.flatMap(({ machines }) => machines),
+          ...blocked.map(({ machine }) => machine),
+          ...down,
+        ];
+        assert.deepEqual(placed.sort(), [...all].sort());
+      }),
+      runs(1000),
+    );
+  });
+
+  it('call each part of a safe wave safe', () => {
+    fc.assert(
+      fc.property(clusters, fc.nat(), fc.nat(), (files, pick, bits) => {
+        const { waves, outcome } = planned(files);
+        const wave = waves[pick % waves.length];
+        const part =
+          wave?.machines.filter(
+            (_, index) => index === pick % wave.machines.length || (bits >> index) % 2 === 1,
+          ) ?? [];
+        if (wave === undefined || wave.status === 'unknown' || outcome.status === 'unknown') return;
+        for (const machines of [wave.machines, part]) {
+          const answer = together(files, machines);
+          assert.equal(
+            answer.together?.answer,
+            'safe',
+            `${machines}: ${answer.outcome.headline} ${answer.outcome.reason}`,
+          );
+        }
+      }),
+      runs(1000),
+    );
+  });
+
+  it('leave no two waves that could be one', () => {
+    fc.assert(
+      fc.property(clusters, (files) => {
+        const waves = planned(files).waves.slice(0, 6);
+        for (const [index, one] of waves.entries())
+          for (const other of waves.slice(index + 1)) {
+            const { together: both, outcome } = together(files, [...one.machines, ...other.machines]);
+            const isBusy = outcome.conditions.some(
+              ({ what, status, guess }) => what === 'load' && status !== 'ok' && !guess,
+            );
+            assert.ok(both?.answer !== 'safe' || isBusy, `${one.machines} and ${other.machines}`);
+          }
+      }),
+      runs(600),
+    );
+  });
+
+  it('give the hover on a machine the mark of its stop', () => {
+    fc.assert(
+      fc.property(clusters, fc.nat(), (files, pick) => {
+        const cluster = described(files);
+        const node = cluster.nodes[pick % cluster.nodes.length];
+        const hover = node && toEnd(judgingTakeDowns(cluster, [], 'en')).get(node.id);
+        const { outcome } = together(files, [node?.machineName ?? '']);
+        // The hover leaves errors in the files and a present outage to the findings.
+        if (hover && !['files', 'now', 'replicas', 'pods'].includes(outcome.decidedBy ?? ''))
+          assert.equal(hover.status, outcome.status);
+      }),
+      runs(600),
+    );
+  });
+
+  it('take no data offline if the waves are played with their settings', () => {
+    fc.assert(
+      fc.property(questions, fc.constantFrom(10, 45), ({ files }, minutes) => {
+        const result = planned(files, { forMs: minutes * minute });
+        if (result.waves.length === 0 || result.waves.some(({ status }) => status === 'unknown')) return;
+        assert.equal(takesDataOffline(files, result, raisedDownTime(result)), false);
+      }),
+      runs(300),
+    );
+  });
+
+  // Without isolation-level, PD rebuilds the replicas of a stopped zone in the other two.
+  it('need the higher max-store-down-time for that', () => {
+    const files = filesOf({ plan: { workload: { data: '2 TB' }, hardware: { default: { disk: '2 TB' } } } });
+    const result = planned(files, { forMs: 45 * minute });
+    assert.deepEqual(
+      [takesDataOffline(files, result, undefined), takesDataOffline(files, result, raisedDownTime(result))],
+      [true, false],
+    );
+  });
+});
