@@ -207,7 +207,10 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
       );
       await workbench.openCapacityFold('order-list');
       const orders = settled().locator('.orders');
-      assert.match(await orders.innerText(), /3 TiKV.*3 TiDB\s+Sale.*3 TiKV.*in 2 years/s);
+      assert.match(
+        await orders.innerText(),
+        /3 TiKV\s+disk space.*3 TiDB\s+CPU\s+Sale.*3 TiKV\s+disk space.*in 2 years/s,
+      );
       await orders.evaluate(() => scrollTo(0, 0));
       const frame = await (await orders.elementHandle())?.ownerFrame();
       assert.deepEqual(frame && (await audit(frame, everyRule)), []);
@@ -255,9 +258,12 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
       await workbench.webview().getByText('zone-c', { exact: true }).first().waitFor();
       await workbench.screenshot('manifest-overview');
       await workbench.openTab('Capacity');
-      await choose('Larger machines');
+      // Two more TiDB cost less than twice the cores for all three, so only the disks grow.
+      await choose('Larger disks');
       await workbench.screenshot('manifest-capacity');
-      assert.match(await copiedRequest(), /Why 3 TiDB of 32 cores: CPU.*TiDB of 14 cores/s);
+      const request = await copiedRequest();
+      assert.match(request, /Why 5 TiDB: CPU.*3 TiDB \(present\).*÷ 14 cores/s);
+      assert.match(request, /Why 6 TiKV of 1\.5 TiB: disk space.*6 TiKV of 1 TiB \(present\)/s);
     },
   );
 }

@@ -26,6 +26,15 @@ export async function forwarding(workbench: Workbench, editor: Editor, tally: Ta
   for (const [sample, file, link, spared, setting] of rows) {
     const path = `cured-${sample}/${file}`;
     const text = () => readFileSync(join(editor.workspace, path), 'utf8');
+    const showsCure = async () => {
+      // That manifest has its TiFlash at the two ends of the cut, and nothing is forwarded to TiFlash.
+      const hasTiflash = sample === 'kubernetes';
+      await shows(
+        '.verdict',
+        hasTiflash ? 'Survives, but TiFlash queries fail' : 'Service returns by itself',
+      );
+      await shows('[data-figure=downtime]', 'at most 30 s');
+    };
 
     await tally.step(`a cut link in ${sample} says what to do now, and beforehand`, async () => {
       cpSync(join(editor.workspace, sample), join(editor.workspace, `cured-${sample}`), {
@@ -49,8 +58,8 @@ export async function forwarding(workbench: Workbench, editor: Editor, tally: Ta
 
     await tally.step(`Try it shows the same cut in ${sample} with forwarding`, async () => {
       await button('Try it').click();
-      await shows('.proposed', 'TiDB with enable-forwarding');
-      await shows('.verdict', 'Service returns by itself');
+      await shows('.proposed', 'TiDB and TiKV with enable-forwarding');
+      await showsCure();
       await shows('.proposed small', 'until you act');
       assert.equal(await tab().locator('.severed').count(), 1);
       assert.ok(!text().includes(setting), 'no file has changed yet');
@@ -60,11 +69,11 @@ export async function forwarding(workbench: Workbench, editor: Editor, tally: Ta
     await tally.step(`A button writes the setting into ${sample}, which then survives the cut`, async () => {
       await button('Write it into the file').click();
       await workbench.tab('Change plan').waitFor();
-      assert.ok(text().includes(setting));
+      assert.equal(text().split(setting).length - 1, 2, 'TiDB and TiKV each have the setting');
       await workbench.screenshot(`forwarding-${sample}-3-change`);
       await workbench.tab('Report').click();
       await tab().locator('.proposed').waitFor({ state: 'detached' });
-      await shows('.verdict', 'Service returns by itself');
+      await showsCure();
       await workbench.screenshot(`forwarding-${sample}-4-applied`);
       assert.deepEqual(workbench.policyViolations, []);
       await workbench.clearSimulations();
