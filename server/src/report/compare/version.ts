@@ -37,7 +37,7 @@ export const versionStyle = `
 .versioned [role=tablist] { order: 2; }
 .cluster > .versioned h2 { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 .proposed { display: flex; flex-wrap: wrap; align-items: center; gap: 6px 8px; margin: 10px 0 0; padding: 7px 10px 7px 12px; border: 1px solid var(--link); border-radius: 8px; background: color-mix(in srgb, var(--link) 8%, var(--bg)); font-size: 13px; overflow-wrap: anywhere; }
-.proposed > span { flex: 1 1 20em; }
+.proposed > span { flex: 1 1 30em; }
 .proposed small { display: block; }
 @media (width > 520px) { .cluster > .versioned { flex-wrap: nowrap; gap: 16px; } }
 @media (width <= 520px) {
