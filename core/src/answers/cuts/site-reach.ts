@@ -14,6 +14,7 @@ import { shareName } from '../conditions/share-name';
 
 const messages = {
   serves: tr('serves all queries'),
+  servesTikv: tr('serves all queries on TiKV'),
   cutOff: tr('is cut off from the majority'),
   noPd: tr('cannot reach PD’s leader'),
   noLeader: tr('cannot reach any leader'),
@@ -84,6 +85,12 @@ export function siteReachesOf(
     );
   const pdLeader = seat && pdLeaderChoice(reach, seat);
   return { sites, ...(pdLeader && { pdLeader }) };
+}
+
+/** Limits what the sites without a loss promise to TiKV, for a time in which TiFlash's queries fail. */
+export function withoutTiflash(sites: readonly Unrendered<SiteReach>[]): Unrendered<SiteReach>[] {
+  const serves = message(messages.servesTikv);
+  return sites.map((site) => (site.lacks === 'nothing' ? { ...site, effect: serves, cause: serves } : site));
 }
 
 function pdLeaderChoice(

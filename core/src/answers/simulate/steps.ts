@@ -80,6 +80,7 @@ const messages = {
   degraded: tr('All Regions have a leader, and {share} of them lack a replica.'),
   healthy: tr('All Regions have a leader and all their replicas.'),
   served: tr('Applications work as before.'),
+  servedByTikv: tr('Transactions work as before, but TiFlash queries fail.'),
   servedEarlier: tr('The downtime ended after {time}, when at most {share} of the requests still waited.'),
   repair: tr('PD starts to rebuild the missing replicas on other stores.'),
   repaired: tr('PD has rebuilt the replicas on {stores}.'),
@@ -261,11 +262,10 @@ function leaderSteps(ending: Ending, figures: Figures): Candidate[] {
   const isTold = servedMs === 0 || elections.some(({ tMs }) => tMs >= (ending.healsMs ?? 0));
   const isAfterHeal = elections.length === 0 || servedMs > (ending.healsMs ?? 0);
   const servedName = hasOnlySlowDisks(figures) ? names.fast : names.served;
-  return [
-    ...elections,
-    ...evictions,
-    ...(!isTold && isAfterHeal ? [step('served', servedMs, servedName, message(messages.served))] : []),
-  ];
+  if (isTold || !isAfterHeal) return [...elections, ...evictions];
+  const lacksTiflash = analyticsDuring(ending.script.start, periodAt(ending, servedMs))?.fails;
+  const sentence = message(lacksTiflash ? messages.servedByTikv : messages.served);
+  return [...elections, ...evictions, step('served', servedMs, servedName, sentence)];
 }
 
 function repairSteps(ending: Ending): Candidate[] {

@@ -13,8 +13,9 @@ import { type Assumption, type Check, type Trouble, trouble } from '../../../mod
 import { siteAssumption } from '../../conditions/assumptions';
 import { ifBySubnet } from '../../conditions/likely';
 import { busyDetourOf } from '../../cuts/forwarding';
-import { alsoFailing, returnsBut, siteReachesOf } from '../../cuts/site-reach';
+import { alsoFailing, returnsBut, siteReachesOf, withoutTiflash } from '../../cuts/site-reach';
 import { perhapsFailed } from '../../survive/unknown-location';
+import { tiflashDuring } from '../after-simulation';
 import type { Ending } from '../ending';
 import { cutRepairOf } from './long-cut';
 import { cutTitle } from './title';
@@ -62,7 +63,8 @@ export function cutResultOf(ending: Ending, trustsGuess = false): Unrendered<Cut
   const lasting = faults.all.filter(
     ({ fromMs, nodes, endedMs }) => fromMs <= tMs && (nodes.size > 0 || Math.max(...endedMs.values()) > tMs),
   );
-  const { sites, ...pdLeader } = siteReachesOf(reach, noQuorum, status === 'unknown');
+  const { sites: reached, ...pdLeader } = siteReachesOf(reach, noQuorum, status === 'unknown');
+  const sites = tiflashDuring(script.start, last) === 'fails' ? withoutTiflash(reached) : reached;
   const isInDoubt = last.service.pd === 'unknown' || perhapsFailed(last.domains, 'tidb').length > 0;
   const reaches = new Set(periods.flatMap((period) => period.reach ?? []));
   const [busyDetour] = [...reaches].flatMap((one) => busyDetourOf(script.start, one) ?? []);

@@ -166,6 +166,9 @@ describe('TiFlash behind a cut link, with forwarding', () => {
     it(`is ${status} if ${name}`, () => {
       const { link, run } = answers({ forwards: true, tiflash }, between);
       assert.deepEqual([link?.status, run.outcome.status], [status, status]);
+      const promise = status === 'ok' ? 'serves all queries' : 'serves all queries on TiKV';
+      assert.equal(run.cut?.sites.find(({ site }) => site === 'z1')?.effect, promise);
+      if (status === 'warning') assert.doesNotMatch(JSON.stringify(run), /Applications work as before/);
     }).timeout(0);
 });
 
