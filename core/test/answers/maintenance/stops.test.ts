@@ -38,6 +38,16 @@ const reporting = (field: string): Layout => ({
   ],
 });
 
+/** Half of the replicas of z2 are still in z1. */
+const unsettled: Layout = (() => {
+  const counts = [450, 450, 450, 450, 150, 150, 150, 150, 300, 300, 300, 300];
+  const text = savedStores(1200).text.replace(/"region_count":300,"region_size":\d+/g, () => {
+    const count = counts.shift() ?? 0;
+    return `"region_count":${count},"region_size":${count * 96}`;
+  });
+  return { others: [{ ...savedStores(1200), text }] };
+})();
+
 describe('a planned stop', () => {
   // biome-ignore format: a table
   const rows: readonly [what: string, layout: Layout, stop: string, answer: string, offline: number, waves: number][] = [
@@ -53,6 +63,7 @@ describe('a planned stop', () => {
     ['a store while one of another zone has down peers', lagging('down'), '10.0.1.11', 'failed', 1 / 16, 0],
     ['a store while one of another zone is busy', reporting('"is_busy":true'), '10.0.2.11', 'unknown', 0, 1],
     ['a store while the list of stores has pending peers in another zone', reporting('"pending_peer_count":7'), '10.0.2.11', 'unknown', 0, 1],
+    ['a zone while another has too many replicas', unsettled, 'zone=z3', 'unknown', 0, 4],
     ['the zone of the busy store', reporting('"is_busy":true'), 'zone=z1', 'ok', 0, 1],
     ['the zone of the store that lags', lagging('pending'), 'zone=z2', 'ok', 0, 1],
     ['a zone that has all replicas of a tenth of the data', pinned, 'zone=z3', 'failed', 0.1, 4],

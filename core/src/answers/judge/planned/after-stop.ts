@@ -17,15 +17,20 @@ import type { AfterLoss, Quorums } from '../../conditions/breaches';
 import type { AfterStop } from '../../conditions/stop-breaches';
 import { afterLoss, allServed, type Models } from '../after-loss';
 import { companionLosses } from '../companions';
+import { withoutEmptied } from '../copies/emptied-stores';
 import { sharesOf } from '../copies/shares';
 import { nodesLost } from '../damage';
 import { chancesInAnyZones, rangeInAnyZones, storesInGuessedZones } from '../guessed-zones';
 import type { SurvivalModel } from '../model';
 import { lagOf, suspectStoresOf } from './lagging-peers';
 import { syncTestOf } from './synchrony';
+import { isUnsettled } from './unsettled';
 
 const caughtUp = tr(
   'the replicas on {names} are up to date, although PD lists pending peers or a busy store there',
+);
+const settled = tr(
+  'PD has finished spreading the replicas, although the stores’ counts show that it has not',
 );
 const inOneZone = tr('the TiKV Pods that are off run in one zone');
 
@@ -40,8 +45,17 @@ export function lossByStop(models: Models, domain: FailureDomain): AfterLoss {
   const after = afterLoss(models, failed, [failed], true);
   const quorums = quorumsInAnyZones(models[0], domain);
   if (quorums) return withFields(after, { quorums, isGuess: undefined });
-  const onlyIf = after.quorums.maxOffline === 0 && catchUpProviso(models, domain);
+  const onlyIf =
+    after.quorums.maxOffline === 0 && (catchUpProviso(models, domain) ?? settledProviso(models, domain));
   return onlyIf ? withFields(after, { quorums: { ...after.quorums, onlyIf } }) : after;
+}
+
+/** Returns what must hold if the stop relies on rules that PD has not carried out yet. */
+function settledProviso([main, otherClass]: Models, { stores }: FailureDomain): Message | undefined {
+  const count = withoutEmptied(main, new Set([...main.down, ...stores])).size;
+  return stores.length > 0 && count > spareMembers(main.placed) && !otherClass && isUnsettled(main)
+    ? message(settled)
+    : undefined;
 }
 
 /** Returns what must hold if the stop needs a store that may be behind, as a clause that follows "if". */

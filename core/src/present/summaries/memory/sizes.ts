@@ -11,8 +11,8 @@ import {
   printShare,
 } from '../../../base/units/print';
 import type { Interval } from '../../../base/units/quantity';
-import type { MemoryBasis, MemorySize } from '../../../model/results/memory-sizes';
 import { statusMarks } from '../../../model/results/outcome';
+import type { MemoryBasis, MemorySize } from '../../../model/results/size/memory-sizes';
 import type { SizeResult } from '../../../model/results/size-result';
 import type { Cell, Section, Table } from '../../summary';
 import { leftColumn, rightColumn } from '../parts';

@@ -1,7 +1,7 @@
 /** Defines the keys `memorySizes` and `memoryBasis` in the JSON of the `size` command: what TiKV's memory buys. */
 
-import type { Interval } from '../../base/units/quantity';
-import type { OutcomeStatus } from './outcome';
+import type { Interval } from '../../../base/units/quantity';
+import type { OutcomeStatus } from '../outcome';
 
 /** The effect of one size of memory on today's stores. */
 export interface MemorySize {

@@ -1,0 +1,29 @@
+/** Finds out from the stores' counts whether the replicas are still on their way to where the rules want them. */
+
+import { groupBy } from '../../../base/collections/maps';
+import { remembered } from '../../../base/collections/remembered';
+import { sum } from '../../../base/collections/sum';
+import { failedCopyBounds } from '../copies/rule-parts';
+import type { SurvivalModel } from '../model';
+
+/** The counts of a running cluster are off by this share, because PD keeps moving a few replicas. */
+const tolerance = 0.05;
+
+/**
+ * Returns true if a zone has more replicas than the rule puts there. PD's balancer may then move the surplus to any other
+ * zone, so even a zone that has none now may have some by the time of its wave.
+ */
+export const isUnsettled = remembered(
+  ({ sampleInput: { peers }, ruleParts, copysets, placed }: SurvivalModel) => {
+    const [part, otherPart] = ruleParts;
+    if (peers === undefined || copysets || part === undefined || otherPart !== undefined) return false;
+    const regions = sum(peers) / placed;
+    return [
+      ...groupBy([...part.members], (store) => part.locations.values[store]?.[0]?.toLowerCase()).values(),
+    ].some(
+      (stores) =>
+        sum(stores.map((store) => peers[store] ?? 0)) >
+        (failedCopyBounds(part, new Set(stores), false).most + tolerance) * regions,
+    );
+  },
+);
