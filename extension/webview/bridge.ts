@@ -98,15 +98,13 @@ function messageOf({
 }: DOMStringMap): PageMessage | undefined {
   const type = plainButtonTypes.find((known) => known === ask);
   if (type !== undefined) return { type };
+  const cluster = clusterName === undefined ? {} : { cluster: clusterName };
+  if (ask === 'maintenance') return { type: 'simulate', operation: ask, ...cluster };
   if (design !== undefined) return { type: 'design', index: Number(design) };
   if (simulate !== undefined) {
     // The attribute is empty until the user chooses in the drawing what should fail.
     if (simulate === '') return undefined;
-    return {
-      type: 'simulate',
-      fail: simulate,
-      ...(clusterName === undefined ? {} : { cluster: clusterName }),
-    };
+    return { type: 'simulate', fail: simulate, ...cluster };
   }
   const { path, line, character } = sourcePosition;
   return {

@@ -22,7 +22,7 @@ export interface RevealMessage {
   readonly character: number;
 }
 
-/** A click on the button that simulates the failure chosen in the report's drawing of the cluster. */
+/** A click on a button that simulates a failure, or that plans a maintenance. */
 export interface SimulateMessage extends Run {
   readonly type: 'simulate';
 }

@@ -16,7 +16,7 @@ export { addressOf, componentKeyOf, machinesIn } from './picture/machines';
 export { pictureOf } from './picture/picture';
 export { zoneRemarkAt, zoneRemarkWithout } from './picture/remarks';
 export { topologyOf } from './picture/topology';
-export { waveByNode, waveContents, wavesName, waveWords } from './picture/waves';
+export { cannotStop, stoppedName, waveByNode, wavesName } from './picture/waves';
 export { sarif } from './sarif';
 export {
   asSentence,

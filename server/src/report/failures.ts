@@ -16,7 +16,7 @@ import { simulationSection } from './simulation';
 const messages = {
   levels: tr('Every kind of failure'),
   others: tr('Other failures'),
-  none: tr('No failure is simulated.'),
+  none: tr('Nothing is simulated.'),
   rates: tr('Estimate the outage of a year…'),
 };
 
@@ -50,7 +50,7 @@ export function failuresSection(
       ? actionButton({ kind: 'ask', keys: ['failures'] }, format(messages.rates), view, 'again')
       : undefined;
     // The line of controls keeps the picture where a simulation has it.
-    const controls = html`<p class="run">${format(messages.none)}</p>${editorRequestButton('scenarios', view)}<span class="run-acts">${ratesButton}</span>`;
+    const controls = html`<p class="run">${format(messages.none)}</p>${editorRequestButton('scenarios', view)}${editorRequestButton('maintenance', view)}<span class="run-acts">${ratesButton}</span>`;
     const answer = answerScreen({ ...summary, table: undefined }, failuresView(cluster, view), {
       controls: view.hrefOf === undefined ? controls : undefined,
       picture: drawPresentState(),

@@ -58,6 +58,7 @@ export interface View extends Links {
 const editorRequestLabels = {
   another: tr('Another failure…'),
   scenarios: tr('Scenarios…'),
+  maintenance: tr('Maintenance…'),
   compare: trAs('button', 'Compare'),
   save: tr('Save'),
   clear: tr('Clear'),
@@ -100,11 +101,12 @@ export function tabLink(
 /** Returns a hidden button that an editor reveals and handles. All but `clear` work on today's files. */
 export function editorRequestButton(
   request: keyof typeof editorRequestLabels,
-  { language, isProposal }: View,
+  { language, isProposal, cluster }: View,
   label = translate(editorRequestLabels[request], language),
 ): Markup | undefined {
   if (isProposal && request !== 'clear') return undefined;
-  return html`<button type="button" class="again" data-ask="${request}" hidden>${label}</button>`;
+  const about = request === 'maintenance' && cluster ? html` data-cluster="${cluster}"` : undefined;
+  return html`<button type="button" class="again" data-ask="${request}"${about} hidden>${label}</button>`;
 }
 
 /** Returns a button that changes files, or undefined for a proposal and in a saved page, which has no editor. */

@@ -2,11 +2,13 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { formatIn, type Language, render, tr } from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
 import { punctuation } from '../../base/messages/punctuation';
+import { printDuration } from '../../base/units/print';
 import type { Instance } from '../../input/cluster/cluster';
 import type { MaintenanceResult } from '../../model/results/maintenance-result';
 import { statusMarks } from '../../model/results/outcome';
-import { waveByNode, waveContents, wavesName, waveWords } from '../../present/picture/waves';
+import { cannotStop, stoppedName, waveByNode, wavesName } from '../../present/picture/waves';
 import type { LineOutcome } from './outcome-lines';
 
 export interface WaveLine extends Pick<LineOutcome, 'head' | 'entry' | 'text'> {
@@ -26,7 +28,7 @@ export interface WaveLines {
 const messages = {
   somePods: tr('{wave}: {count} of {all} stopped'),
   someBlocked: tr('{count} of {all} cannot stop'),
-  waveHas: tr('Wave {number}: {contents}'),
+  waveHas: tr('Wave {number} stops {machines}, and takes about {time}.'),
 };
 
 /** The most Pods that a hover lists by name. */
@@ -42,7 +44,11 @@ export function waveLines(
   const waveOf = waveByNode(result);
   const reasons = new Map(result.blocked.flatMap(({ nodes, reason }) => nodes.map((id) => [id, reason])));
   const contents = result.waves.map((wave, index) =>
-    format(messages.waveHas, { number: index + 1, contents: waveContents(wave) }),
+    format(messages.waveHas, {
+      number: index + 1,
+      machines: abbreviatedList(wave.machines),
+      time: printDuration(wave.ms),
+    }),
   );
   const lines: WaveLine[] = [];
   const whileStopped = result.waves.map((): WaveLine[] => []);
@@ -64,18 +70,20 @@ export function waveLines(
     };
     if (indexes.length < standings.length) {
       const count = standings.length - indexes.length;
-      const text = count === all ? format(waveWords.blocked) : format(messages.someBlocked, { count, all });
+      const text = count === all ? format(cannotStop) : format(messages.someBlocked, { count, all });
       lines.push({ ...line, state: 'full', text: `${statusMarks.failed} ${text}` });
       continue;
     }
     lines.push({ ...line, state: 'same', text: render(wavesName(indexes), language) });
     for (const [index, { length: count }] of groupBy(indexes, (one) => one)) {
-      const wave = wavesName([index]);
       whileStopped[index]?.push({
         ...line,
         state: 'stopped',
         entry: all === 1 ? own[0].place : undefined,
-        text: format(count === all ? waveWords.stopped : messages.somePods, { wave, count, all }),
+        text:
+          count === all
+            ? render(stoppedName(result, index), language)
+            : format(messages.somePods, { wave: wavesName([index]), count, all }),
       });
     }
   }

@@ -1,25 +1,21 @@
 /** Says in which wave of a maintenance each node stops, for the picture and for the lines of the files. */
 
-import { type Message, message, tr } from '../../base/messages/message';
-import { abbreviatedList } from '../../base/messages/name-lists';
+import { type Message, message, tr, trAs } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
-import { printDuration } from '../../base/units/print';
 import type { MaintenanceResult } from '../../model/results/maintenance-result';
 
-export const waveWords = {
-  stopped: tr('{wave}: stopped'),
-  blocked: tr('cannot stop'),
-};
+export const cannotStop = tr('cannot stop');
 
 const messages = {
   wave: tr('wave {number}'),
+  stopped: trAs('on purpose', 'stopped'),
+  waveStopped: tr('{wave}: stopped'),
   waves: tr('waves {numbers}'),
   range: tr('waves {first} to {last}'),
   counted: tr('in {count} waves'),
-  contents: tr('{machines} · about {time}'),
 };
 
-/** More numbers, or more names of machines, would not fit on a line. */
+/** More numbers would not fit on a line. */
 const maxListed = 3;
 
 /** Returns the index of each node's wave, by the node's id. A node that stays up has no entry. */
@@ -41,10 +37,7 @@ export function wavesName(indexes: readonly number[]): Message {
     : message(messages.waves, { numbers: listOf(numbers.map(String)) });
 }
 
-/** Returns the machines of a wave, and the time that it takes. */
-export function waveContents({ machines, ms }: MaintenanceResult['waves'][number]): Message {
-  return message(messages.contents, {
-    machines: abbreviatedList(machines, maxListed),
-    time: printDuration(ms),
-  });
+/** Says that the wave with this index is stopped. An only wave needs no number. */
+export function stoppedName({ waves }: MaintenanceResult, index: number): Message {
+  return message(waves.length === 1 ? messages.stopped : messages.waveStopped, { wave: wavesName([index]) });
 }

@@ -1,25 +1,21 @@
 /** Answers `regionwise/simulate` for the operation `maintenance`. */
 
-import { formatIn, tr } from '#core/base';
+import { tr } from '#core/base';
 import { type FoldParams, readFolds } from '../../protocol/report-page';
 import type { SimulateAnswer, SimulateParams } from '../../protocol/requests';
 import type { OpenDocument } from '../documents/document';
-import { languageOf, type Session } from '../session';
+import type { Session } from '../session';
 import { fileUrisByPath, type JobControl, makeCurrentReport, toReportPage, withUriIn } from './report';
 
 export const planningText = tr('Planning the maintenance');
 
-const noCluster = tr('This file has no cluster whose maintenance could be planned.');
-
-/** Returns the report with the waves, and the wave of each line. Returns null if cancelled. */
+/** Returns the report with the waves, and the wave of each line. Returns null if cancelled, or for a foreign file. */
 export async function answerMaintenance(
   session: Session,
   document: OpenDocument,
   { stop, duration, cluster, folds, withoutReport }: SimulateParams & FoldParams,
   jobControl: JobControl,
 ): Promise<Partial<SimulateAnswer> | null> {
-  if (session.documents.read(document).kind === 'none')
-    return { problem: formatIn(languageOf(session, document.uri))(noCluster) };
   const shown = {
     operation: 'maintenance',
     ...(stop !== undefined && { stop }),

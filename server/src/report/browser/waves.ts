@@ -1,6 +1,6 @@
-/** This script chooses the wave of a maintenance that the picture shows as stopped. */
+/** This script chooses the wave of a maintenance that the picture shows as stopped, and scrolls to the commands. */
 
-import { on, prepare } from '../../protocol/page-events';
+import { on, prepare, swapEvent } from '../../protocol/page-events';
 import { announceStep } from './timeline';
 
 /** The index of the chosen wave, and what was to stop when the user chose it. */
@@ -35,6 +35,21 @@ export function connectWaves(): void {
     event.preventDefault();
     choose(chooser, (index) => index + move);
   });
+  connectCommands();
+}
+
+/** The commands open at the foot of the screen, and an editor fills them only then. So the page scrolls when they are there. */
+function connectCommands(): void {
+  let clicked: HTMLElement | undefined;
+  const scroll = () => {
+    if (!clicked?.matches('[open] > *') || !clicked.nextElementSibling?.hasChildNodes()) return;
+    clicked.scrollIntoView();
+    clicked = undefined;
+  };
+  on('click', '.maintenance .main-acts > details > summary', (button) => {
+    clicked = button;
+  });
+  for (const type of ['toggle', swapEvent]) document.addEventListener(type, scroll, { capture: true });
 }
 
 function sentencesIn(section: Element): HTMLElement[] {

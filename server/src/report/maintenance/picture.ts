@@ -1,16 +1,11 @@
 /** Draws the waves of a maintenance into the picture, with the first one stopped. `browser/waves.ts` shows the others. */
 
+import { abbreviatedList } from '#core/answers';
 import { formatIn, type Language, render, tr } from '#core/base';
-import {
-  type ClusterReport,
-  type MaintenanceResult,
-  type PictureZone,
-  statusMarks,
-  type TopologyInstance,
-} from '#core/model';
-import { machinesIn, waveByNode, waveContents, wavesName, waveWords } from '#core/present';
+import { type ClusterReport, type MaintenanceResult, type PictureZone, statusMarks } from '#core/model';
+import { cannotStop, machinesIn, stoppedName, waveByNode, wavesName } from '#core/present';
 import type { View } from '../links';
-import { html, type Markup, prose } from '../markup';
+import { html, type Markup } from '../markup';
 import { type DrawingAppearance, percentOf } from '../picture/appearance';
 import { drawPicture } from '../picture/grid';
 import { realStateAppearance } from '../present-look';
@@ -21,11 +16,14 @@ const messages = {
   next: tr('Next wave'),
 };
 
+/** More names of machines would not fit on the line below the picture. */
+const maxNames = 2;
+
 /** Returns the picture, and below it the line that names the chosen wave and leads to the others. */
 export function wavesPicture(result: MaintenanceResult, cluster: ClusterReport, view: View): Markup {
   const appearance = wavesAppearance(result, cluster, view.language);
   const [cards, caption] = drawPicture(cluster.picture, { attributesFor: () => undefined }, appearance, view);
-  return html`<figure class="topology">${cards}${caption}</figure>${waveChooser(result, view.language)}`;
+  return html`<figure class="topology">${cards}${waveChooser(result, view.language)}${caption}</figure>`;
 }
 
 function wavesAppearance(
@@ -33,41 +31,38 @@ function wavesAppearance(
   cluster: ClusterReport,
   language: Language,
 ): DrawingAppearance {
-  const format = formatIn(language);
   const real = realStateAppearance(cluster, language);
   const waveOf = waveByNode(result);
-  const standingsIn = ({ group }: PictureZone) => [
-    ...new Set(machinesIn(group).flatMap(({ instances }) => instances.map(({ id }) => waveOf.get(id)))),
-  ];
+  const standingsIn = ({ group }: PictureZone) => {
+    const running = machinesIn(group)
+      .flatMap(({ instances }) => instances)
+      .filter((one) => waveOf.has(one.id) || real.stateOf?.(one) !== 'failed');
+    return [...new Set(running.map(({ id }) => waveOf.get(id)))];
+  };
   const zones = cluster.picture.cities.flatMap((city) => city.zones);
   const standings = new Map(zones.map((zone) => [zone.node, standingsIn(zone)]));
   // If each zone stops as a whole, its remark names the wave, and the nodes keep their figures.
   const isByZone = [...standings.values()].every((own) => own.length <= 1 && own[0] !== 'blocked');
-  const wordsOf = (wave: number | 'blocked') =>
-    wave === 'blocked' ? format(waveWords.blocked) : render(wavesName([wave]), language);
-  const stoppedWords = (wave: number) => format(waveWords.stopped, { wave: wavesName([wave]) });
+  const stoppedWords = (wave: number) => render(stoppedName(result, wave), language);
+  const wordsOf = (wave: number | 'blocked') => {
+    if (wave === 'blocked') return `${statusMarks.failed} ${formatIn(language)(cannotStop)}`;
+    return result.waves.length === 1 ? stoppedWords(wave) : render(wavesName([wave]), language);
+  };
   const marksOf = (wave: number | 'blocked') =>
     wave === 'blocked'
       ? html` data-blocked`
       : html` data-wave="${wave + 1}"${wave === 0 ? html` data-stopped` : undefined}`;
-  const tagOf = ({ id }: TopologyInstance) => {
-    const wave = waveOf.get(id);
-    if (wave === undefined) return undefined;
-    return {
-      attributes: marksOf(wave),
-      text: isByZone
-        ? undefined
-        : wave === 'blocked'
-          ? `${statusMarks.failed} ${wordsOf(wave)}`
-          : wordsOf(wave),
-    };
-  };
   return {
     ...real,
     isSimulated: true,
     cpu: tidbCpusOf(result)?.[0],
-    tagOf,
     hasTags: !isByZone,
+    tagOf: ({ id }) => {
+      const wave = waveOf.get(id);
+      return wave === undefined
+        ? undefined
+        : { attributes: marksOf(wave), text: isByZone ? undefined : wordsOf(wave) };
+    },
     notesOf: (instance) => {
       const wave = waveOf.get(instance.id);
       return [...(wave === undefined ? [] : [wordsOf(wave)]), ...(real.notesOf?.(instance) ?? [])];
@@ -75,9 +70,10 @@ function wavesAppearance(
     remarkOf: (zone) => {
       const own = standings.get(zone.node) ?? [];
       const waves = own.filter((one) => typeof one === 'number');
-      if (waves.length === 0) return real.remarkOf?.(zone);
-      const short = render(wavesName(waves), language);
-      return { text: own.length === 1 && own[0] === 0 ? stoppedWords(0) : short, short };
+      // The name of a wave beside a zone would say that all of it stops.
+      if (waves.length === 0 || waves.length < own.length) return real.remarkOf?.(zone);
+      const short = waves.length === 1 ? waves.map(wordsOf).join() : render(wavesName(waves), language);
+      return { text: waves.join() === '0' ? stoppedWords(0) : short, short };
     },
     extrasOf: (zone) => {
       const [wave, ...others] = standings.get(zone) ?? [];
@@ -101,12 +97,15 @@ function waveChooser(result: MaintenanceResult, language: Language): Markup | un
   const { waves } = result;
   if (waves.length < 2) return undefined;
   const cpus = tidbCpusOf(result);
-  const sentences = waves.map((wave, index) => {
-    const { status } = wave;
+  // A mark on every wave would tell nothing.
+  const isMixed = new Set(waves.map(({ status }) => status)).size > 1;
+  const sentences = waves.map(({ status, machines }, index) => {
     const mark =
-      status === 'ok' ? undefined : html` <span class="value ${status}">${statusMarks[status]}</span>`;
+      isMixed && status !== 'ok'
+        ? html` <span class="value ${status}">${statusMarks[status]}</span>`
+        : undefined;
     const cpu = cpus?.[index];
-    return html`<span${cpu === undefined ? undefined : html` data-cpu="${percentOf(cpu)}"`}${index > 0 ? html` hidden` : undefined}><b>${format(messages.position, { number: index + 1, count: waves.length })}</b>${mark} ${prose(render(waveContents(wave), language))}</span>`;
+    return html`<span${cpu === undefined ? undefined : html` data-cpu="${percentOf(cpu)}"`}${index > 0 ? html` hidden` : undefined}><b>${format(messages.position, { number: index + 1, count: waves.length })}</b>${mark} ${render(abbreviatedList(machines, maxNames), language)}</span>`;
   });
   const button = (by: number, label: string, sign: string) =>
     html`<button type="button" class="scripted" data-by="${by}" title="${label}" aria-label="${label}">${sign}</button>`;

@@ -5,6 +5,11 @@
 export const maintenanceStyle = `
 .stops { gap: 4px 6px; }
 .down.stops select { min-width: 0; }
+.maintenance .topology { display: flex; flex-wrap: wrap; align-items: start; gap: 0 12px; & > .cards { flex: 1 1 100%; min-width: 0; } }
+.maintenance .topology.topology > figcaption { margin-top: 8px; }
+.maintenance .roomy .rows .store { --bar: 5px; --below: 4px; min-height: 25px; &, & + small { line-height: 23px; } }
+.tagged .rows { --node: 72px; }
+.cards.tagged .rows.terse { --node: 96px; }
 .maintenance [data-wave] { cursor: pointer; }
 .maintenance :is(.card, [data-node])[data-wave]:hover { border-color: var(--link); }
 .maintenance .card[data-stopped] { border-color: var(--link); box-shadow: 0 0 0 1px var(--link); & > p > small { color: var(--link); font-weight: 500; } }
@@ -19,10 +24,11 @@ export const maintenanceStyle = `
 .maintenance .tagged .cells [data-node][data-wave]::after { content: attr(data-wave); opacity: 1; }
 .maintenance .tagged .cells [data-node][data-stopped] { color: var(--link); font-weight: 700; }
 .cells [data-blocked]::after { content: "✕"; color: var(--bad); }
-.wave-chooser { display: flex; align-items: start; gap: 4px; margin: 8px 0 -4px; color: var(--faint); font-size: 12.5px; line-height: 18px; }
+.wave-chooser { display: flex; flex: 1 1 340px; align-items: start; gap: 4px; margin: 8px 0 -6px; color: var(--faint); font-size: 12.5px; line-height: 18px; }
 .wave-chooser > span { min-width: 0; padding: 3px 0 0 4px; }
 .wave-chooser b { margin-right: 4px; color: var(--fg); font-weight: 600; }
 .wave-chooser button { flex: none; width: 26px; height: 24px; border: 1px solid var(--line); border-radius: 6px; color: var(--link); font-size: 15px; line-height: 1; &:hover { border-color: var(--link); } }
-.maintenance .main-acts .tasks { margin-top: 4px; & > li { align-items: baseline; padding-block: 10px; } }
+.maintenance .acts.main-acts { row-gap: 0; }
+.maintenance .main-acts .tasks { margin-top: 12px; & > li { align-items: baseline; padding-block: 10px; } }
 .maintenance .main-acts .command { max-height: 170px; overflow-y: auto; & button { position: sticky; top: 0; } }
 @media print { .maintenance .main-acts .command { max-height: none; } }`;

@@ -46,6 +46,9 @@ const messages = {
 /** The widest name of a store, in columns, that leaves room for "55 % full", and that leaves room for "55 %". */
 const [maxShortName, maxMediumName] = [4, 7];
 
+/** The width of a short figure, such as "wave 12". */
+const figureColumns = 7;
+
 export interface Context extends DrawingAppearance, View {
   readonly picture: Picture;
   readonly buttons: PartButtons;
@@ -110,8 +113,13 @@ function rows(all: readonly Placed[], context: Context, frames?: Markup): Markup
     const names = own.map(({ instance, machine, isAlone }) =>
       nodeName(instance, machine, isAlone, context.namesMachines),
     );
-    const widest = Math.max(...names.map(width));
-    const hasFigures = own.some(({ instance }) => context.fillOf?.(instance) !== undefined);
+    // A tag that is wider than a figure takes that room from the name.
+    const tags = own.map(({ instance }) => width(context.tagOf?.(instance)?.text ?? ''));
+    const widest = Math.max(
+      ...names.map((name, index) => width(name) + Math.max(0, (tags[index] ?? 0) - figureColumns)),
+    );
+    const hasFigures =
+      tags.some(Boolean) || own.some(({ instance }) => context.fillOf?.(instance) !== undefined);
     const size = widest > maxMediumName ? ' wide' : widest > maxShortName && hasFigures ? ' terse' : '';
     return html`<div class="rows${roles === serviceOrder ? ' services' : size}">${own.map((one, index) => html`<div>${box(one, names[index], context)}${figureOf(one.instance, context)}</div>`)}</div>`;
   };

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { ResponseError } from 'vscode-jsonrpc/node';
 import type { ClientCapabilities, CodeAction, MarkupContent, MarkupKind } from 'vscode-languageserver';
@@ -69,6 +69,17 @@ describe('language server: editors without our extension', () => {
       for (const path of paths) rmSync(dirname(path), { recursive: true, force: true });
       // A cursor that only moves gets no light bulb.
       assert.deepEqual(await client.actionsAt(uri, '10.1.2.11'), []);
+    });
+
+    it(`${name} plans the maintenance of a machine from its line, and gets a page with the commands`, async () => {
+      await start(capabilities);
+      const actions = await invokedAt(client.open(healthy), '10.1.2.11');
+      const { command } = actions.find(({ title }) => title === 'Plan maintenance: 10.1.2.11') ?? {};
+      await client.request('workspace/executeCommand', { ...command });
+      const [, path = ''] = /^✓ .*10\.1\.2\.11.* · Open (\S+) to read it\.$/.exec(told.join('\n')) ?? [];
+      const page = readFileSync(path, 'utf8');
+      rmSync(dirname(path), { recursive: true, force: true });
+      assert.match(page, /Maintenance of h3 \(10\.1\.2\.11\) for 15 min.*cluster stop/s);
     });
   }
 

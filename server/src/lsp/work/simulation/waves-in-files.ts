@@ -1,9 +1,9 @@
 /** Tells a maintenance outside the report: on the lines of the files, in the first lens and in the status bar. */
 
-import { formatIn, type Language, printDuration, sanitizeLine, tr, trAs } from '#core/base';
+import { formatIn, type Language, sanitizeLine, type Template, tr, trAs } from '#core/base';
 import type { Analysis } from '#core/check';
 import { type WaveLine, waveLines } from '#core/editor';
-import { formatOutcome, formatShortOutcome, statusMarks, width } from '#core/model';
+import { formatOutcome, type OutcomeStatus, statusMarks, width } from '#core/model';
 import { headlineClause, inlineMarkdown } from '#core/present';
 import type { OutcomeLine } from '../../../protocol/requests';
 import type { RunCaption } from '../../../protocol/run-caption';
@@ -14,13 +14,19 @@ import type { PlannedMaintenance } from './maintenance';
 const messages = {
   name: trAs('name of a run', 'the maintenance'),
   caption: tr('Maintenance: {verdict}'),
-  oneWave: tr('1 wave, about {time}'),
-  waves: tr('{count} waves, about {time}'),
   clear: tr('Clear'),
 };
 
+/** The lens has these words if the headline would push *Clear* out of view. */
+const briefVerdicts: Readonly<Record<OutcomeStatus, Template>> = {
+  ok: tr('The stop is safe'),
+  warning: tr('The stop is safe, but has a price'),
+  failed: tr('The stop is not safe'),
+  unknown: tr('Cannot tell whether the stop is safe'),
+};
+
 /** The width that the first lens leaves to the verdict. */
-const lensColumns = 60;
+const lensColumns = 58;
 
 export interface WavesInFiles {
   readonly caption: RunCaption;
@@ -36,7 +42,7 @@ export function wavesInFiles(
   language: Language,
 ): WavesInFiles {
   const format = formatIn(language);
-  const { outcome, waves, totalMs } = result;
+  const { outcome } = result;
   const { status } = outcome;
   const { lines, whileStopped } = waveLines(result, cluster.instances, language);
   const placed = ({ head, entry, state, text, details }: WaveLine) =>
@@ -48,19 +54,10 @@ export function wavesInFiles(
       ...(entry && { lastLine }),
     }));
   const headline = sanitizeLine(formatOutcome(outcome));
-  const effort = format(waves.length === 1 ? messages.oneWave : messages.waves, {
-    count: waves.length,
-    time: printDuration(totalMs),
-  });
-  const verdict = status === 'ok' && waves.length > 0 ? effort : headlineClause(outcome);
-  const text = sanitizeLine(format(messages.caption, { verdict }));
+  const text = sanitizeLine(format(messages.caption, { verdict: headlineClause(outcome) }));
   const statusLine = `${statusMarks[status]} ${text}`;
   const lens =
-    status === 'ok'
-      ? statusLine
-      : width(headline) > lensColumns
-        ? sanitizeLine(formatShortOutcome(outcome))
-        : headline;
+    width(headline) > lensColumns ? `${statusMarks[status]} ${format(briefVerdicts[status])}` : headline;
   return {
     caption: { name: format(messages.name), status, text, lens: statusLine, clear: format(messages.clear) },
     story: { status, headline, statusLine, lens, hints: [], steps: [], keepsLines: true },
