@@ -25,6 +25,7 @@ import { importClipboard } from './import';
 import { journey } from './journey';
 import { keptWork } from './kept-work';
 import { lenses } from './lenses';
+import { waves } from './maintenance/waves';
 import { cutLink } from './network/cut-link';
 import { cutsInDrawing } from './network/cuts-in-drawing';
 import { forwarding } from './network/forwarding';
@@ -46,6 +47,7 @@ const screenshots = 'out/screenshots';
 const walks = {
   journey,
   outcomes,
+  waves,
   planning,
   palette,
   following,

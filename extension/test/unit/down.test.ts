@@ -105,6 +105,14 @@ describe('the switches of a failure', () => {
       runSwitched(run, { type: 'switch', key: 'pdLeader', value: '' }),
       { fail, how: 'hang' },
     ],
+    [
+      'all machines in place of one',
+      runSwitched(
+        { operation: 'maintenance', stop: 'h1', duration: '5min' },
+        { type: 'switch', key: 'stop', value: '' },
+      ),
+      { operation: 'maintenance', duration: '5min' },
+    ],
     ['mending the link', withParts(run, ['zone=z3']), { fail: ['zone=z3'], how: 'hang' }],
     ['bringing the zone back', withParts(run, ['link=z1:z2']), { fail: ['link=z1:z2'] }],
   ] as const)

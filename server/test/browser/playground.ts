@@ -64,6 +64,16 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await page.keyboard.press('Delete');
     await verdict(page, /one zone ✓ stays up ✓ automatic/i);
   });
+  await tally.step('the waves of a maintenance stand on the lines, and follow the chosen one', async () => {
+    const stopped = (wave: number) =>
+      page.locator(`.editor:visible [data-outcome="wave ${wave}: stopped"]`).first();
+    await report(page).getByRole('button', { name: 'Maintenance…' }).click();
+    await stopped(1).waitFor();
+    await report(page).getByRole('button', { name: 'Next wave' }).click();
+    await stopped(2).waitFor();
+    await report(page).getByRole('button', { name: 'Clear' }).click();
+    await stopped(2).waitFor({ state: 'detached' });
+  });
   await tally.step('an address is renamed wherever it stands', async () => {
     const lines = page.locator('.editor:visible .cm-line', { hasText: '10.1.1.2' });
     await lines.first().getByText('10.1.1.2').click();

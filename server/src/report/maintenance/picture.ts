@@ -16,8 +16,8 @@ const messages = {
   next: tr('Next wave'),
 };
 
-/** More names of machines would not fit on the line below the picture. */
-const maxNames = 2;
+/** More names of machines would not fit on the line below the picture. The count of the rest takes the place of one. */
+const maxNames = 3;
 
 /** Returns the picture, and below it the line that names the chosen wave and leads to the others. */
 export function wavesPicture(result: MaintenanceResult, cluster: ClusterReport, view: View): Markup {
@@ -105,7 +105,7 @@ function waveChooser(result: MaintenanceResult, language: Language): Markup | un
         ? html` <span class="value ${status}">${statusMarks[status]}</span>`
         : undefined;
     const cpu = cpus?.[index];
-    return html`<span${cpu === undefined ? undefined : html` data-cpu="${percentOf(cpu)}"`}${index > 0 ? html` hidden` : undefined}><b>${format(messages.position, { number: index + 1, count: waves.length })}</b>${mark} ${render(abbreviatedList(machines, maxNames), language)}</span>`;
+    return html`<span${cpu === undefined ? undefined : html` data-cpu="${percentOf(cpu)}"`}${index > 0 ? html` hidden` : undefined}><b>${format(messages.position, { number: index + 1, count: waves.length })}</b>${mark} ${render(abbreviatedList(machines, machines.length > maxNames ? maxNames - 1 : maxNames), language)}</span>`;
   });
   const button = (by: number, label: string, sign: string) =>
     html`<button type="button" class="scripted" data-by="${by}" title="${label}" aria-label="${label}">${sign}</button>`;

@@ -1,6 +1,7 @@
 /**
  * The styles of a maintenance. `data-wave` is the wave of a node or of a whole zone, `data-stopped` marks those of the
- * chosen wave, and `data-blocked` a node that cannot stop. In `.tagged`, each node names its wave.
+ * chosen wave, and `data-blocked` a node that cannot stop. In `.tagged`, each node names its wave. The block before
+ * a step's commands defines their functions, and scrolls, because it is long.
  */
 export const maintenanceStyle = `
 .stops { gap: 4px 6px; }
@@ -30,5 +31,5 @@ export const maintenanceStyle = `
 .wave-chooser button { flex: none; width: 26px; height: 24px; border: 1px solid var(--line); border-radius: 6px; color: var(--link); font-size: 15px; line-height: 1; &:hover { border-color: var(--link); } }
 .maintenance .acts.main-acts { row-gap: 0; }
 .maintenance .main-acts .tasks { margin-top: 12px; & > li { align-items: baseline; padding-block: 10px; } }
-.maintenance .main-acts .command { max-height: 170px; overflow-y: auto; & button { position: sticky; top: 0; } }
-@media print { .maintenance .main-acts .command { max-height: none; } }`;
+.maintenance .main-acts .command:has(+ .command) { max-height: 116px; overflow-y: auto; & button { position: sticky; top: 0; } }
+@media print { .maintenance .main-acts .command:has(+ .command) { max-height: none; } }`;

@@ -110,7 +110,7 @@ describe('language server: maintenance', () => {
   it('gives the Pods of a component one hint', async () => {
     const uri = client.open(readFileSync('samples/kubernetes/tidb-cluster.yaml', 'utf8'));
     const answer = await ask(uri);
-    const pd = ['  pd:'];
+    const pd = ['replicas: 3'];
     // Only one of three members may stop at a time.
     assert.match(hintsOn(uri, answer, pd).join(), /^waves \d.*\d$/);
     assert.deepEqual(hintsOn(uri, answer, pd, 0), ['wave 1: 1 of 3 stopped']);
