@@ -6,8 +6,6 @@ import { roleName } from '../../base/facts/roles';
 import { atLeast } from '../../base/facts/versions';
 import { tr } from '../../base/messages/message';
 import { labelValueIn } from '../../engines/placement/store/label';
-import { outageWords } from '../judge/outage-first';
-import { outageNow } from '../judge/outage-now';
 import { operatorChecks } from './by-operator';
 import { nameHazards } from './classes/hazards';
 import { nameFarMoves } from './classes/limits';
@@ -68,12 +66,6 @@ const refusals = {
       'isolation-level {subject} allows one replica in each {subject}, and only {count} would be left for {replicas} replicas.',
     ),
     instead: tr('Keep or add stores in another {subject}, or choose a finer isolation-level.'),
-  },
-  outage: {
-    reason: tr('{cause} No change is safe before the service is back.'),
-    instead: tr(
-      'Bring back the nodes that can still start. Do not scale in any node.<cli> For nodes that can never start again, follow the recovery that `regionwise why` prints.</cli> Then save the pd-ctl output again.',
-    ),
   },
 } satisfies Record<string, RefusalKind>;
 
@@ -145,20 +137,6 @@ const checkNodeCounts: Phase = (runbook) => {
       { count: locationCount, replicas },
       sectionOf('tikv'),
     );
-};
-
-/**
- * Replaces all refusals with a single one if the cluster is in an outage today. The other refusals may advise a
- * scale-in, which would delete copies that a quorum needs.
- */
-export const refuseDuringOutage: Phase = (runbook) => {
-  const outage = outageNow(runbook.sides.today.description);
-  if (outage === undefined || runbook.steps.length + runbook.refusals.length === 0) return;
-  runbook.refusals.length = 0;
-  // `members` are the PD members that are down. The list is empty if PD has a majority.
-  runbook.refuse(refusals.outage, outage.members.length > 0 ? 'PD' : 'TiKV', {
-    cause: outageWords(outage).cause,
-  });
 };
 
 /** The checks that run after the steps are written. */

@@ -1,5 +1,6 @@
 /** Judges the simulation of a change: finds the steps that never end, and the risks while the steps run. */
 
+import { once } from '../../base/collections/remembered';
 import { type Message, message, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { isTiKV } from '../../input/cluster/cluster';
@@ -12,6 +13,9 @@ import { duringOperations } from '../simulate/after-simulation';
 import type { Ending } from '../simulate/ending';
 import { operationResults } from '../simulate/operations';
 import { moreSpaceAdvice, storesNeeded } from './end';
+import { memberRisks } from './midway/members';
+import { levelsOfChange } from './midway/places';
+import { voterRisks } from './midway/voters';
 import { lackOfRoom } from './replacement/room';
 import type { RefusalKind, Runbook } from './runbook';
 
@@ -95,10 +99,12 @@ export function judgeSimulation(runbook: Runbook, ending: Ending): void {
 }
 
 /**
- * Adds two kinds of risk: disks that fill up, and the effects of restarts. A restart is judged like a brief loss of the
- * node. An outage of PD or TiDB is left out, because the step's own result reports it.
+ * Adds three kinds of risk: a loss that stops the service only midway, disks that fill up, and the effects of restarts.
+ * A restart is judged like a brief loss of the node. An outage of PD or TiDB is left out, because the step's own result reports it.
  */
 function addRisks(runbook: Runbook, ending: Ending): void {
+  const levels = once(() => levelsOfChange(runbook));
+  runbook.risks.push(...voterRisks(runbook, ending, levels), ...memberRisks(runbook, levels));
   const { world, before: storesAtStart } = ending.stage;
   const storesAtEnd = storesAtStart.map((_, storeIndex) => world.figuresOf(storeIndex));
   const maxSafeFill = highestSafeFill(ending.cluster, storesAtStart, storesAtEnd);

@@ -13,13 +13,14 @@ import { sumIntervals } from '../../model/sizing/intervals';
 import { withAnswers } from '../actions/questions';
 import { sharedSetup } from '../actions/setup';
 import { withOutageFirst } from '../judge/outage-first';
+import { outageNow } from '../judge/outage-now';
 import { simulationAssumptionsOf } from '../simulate/assumptions';
 import type { Ending } from '../simulate/ending';
 import { runningScript } from '../simulate/simulate';
 import { differenceLines } from './difference/lines';
 import { phrasesOf } from './difference/phrases';
 import { judgingEnd } from './end';
-import { impossibilityChecks, refuseDuringOutage } from './impossible';
+import { impossibilityChecks } from './impossible';
 import type { Checker } from './judge/files';
 import { noSafeOrder, temporaryFlawRisk } from './judge/passing';
 import { stateJudge } from './judge/state';
@@ -30,6 +31,7 @@ import { checkSharedMachines } from './replacement/same-machine';
 import { rollbackResult, withRollback } from './rollback/result';
 import { planRollback } from './rollback/rollback';
 import { type Phase, Runbook } from './runbook';
+import { limitDuringOutage } from './running/outage';
 import type { Sides } from './sides';
 import { stepCount } from './step-count';
 import { stepResult } from './step-result';
@@ -75,7 +77,7 @@ export function* writingRunbook(
   for (const phase of impossibilityChecks) phase(runbook);
   if (runbook.refusals.length === 0) runbook.refusals.push(...commandRefusals);
   check(runbook);
-  refuseDuringOutage(runbook);
+  limitDuringOutage(runbook);
   if (runbook.refusals.length === 0) refuseLeftovers(runbook);
   if (runbook.refusals.length === 0) checkSharedMachines(runbook, checker);
   // Look for a state between two steps that the deployer or a server would reject.
@@ -93,10 +95,12 @@ export function* planningChange(
 ): Generator<unknown, Result<ChangeResult>> {
   const runbook = yield* writingRunbook(sides, request);
   runbook.risks.unshift(...(request.risks ?? []));
-  if (runbook.refusals.length === 0) yield* judgingEnd(runbook);
+  // During an outage the steps only add space. That makes nothing worse, and PD moves nothing that could be simulated.
+  const isServing = outageNow(sides.today.description) === undefined;
+  if (runbook.refusals.length === 0 && (isServing || runbook.steps.length === 0)) yield* judgingEnd(runbook);
   const { script } = runbook;
   const simulated =
-    runbook.refusals.length === 0 && script.steps.length > 0
+    runbook.refusals.length === 0 && isServing && script.steps.length > 0
       ? yield* runningScript(script, maxSimulatedMs)
       : undefined;
   if (simulated?.ok === false) return simulated;
@@ -112,6 +116,7 @@ function resultOf(
 ): Unrendered<ChangeResult> {
   const { before, after } = runbook.difference;
   const ok = runbook.refusals.length === 0;
+  const isOffline = outageNow(runbook.sides.today.description) !== undefined;
   // Returns the lines of the wanted files that contain these places, each line once.
   const linesOf = (places: readonly (Place | undefined)[] = []) => {
     const lines = places.flatMap((place) => (place && lineOf(place)) ?? []);
@@ -122,7 +127,10 @@ function resultOf(
     ];
   };
   const steps = (ok ? runbook.steps : []).map((draft, index) =>
-    withRollback({ n: index + 1, ...stepResult(draft, ending), lines: linesOf(draft.at) }, runbook),
+    withRollback(
+      { n: index + 1, ...stepResult(draft, ending, isOffline), lines: linesOf(draft.at) },
+      runbook,
+    ),
   );
   const { rollback, noRollback } = ok ? rollbackResult(runbook) : { rollback: [], noRollback: [] };
   // Shell lines that several steps need move into `setup`. `commands` has the remaining lines: first those of each

@@ -22,6 +22,7 @@ import type { Draft, WrittenStep } from './runbook';
 const templates = {
   commands: tr('running the commands'),
   serves: tr('All Regions keep serving.'),
+  staysOffline: tr('The step stops no node. The outage lasts until the nodes that are down are back.'),
   unavailable: tr('Up to {share} of the Regions are unavailable.'),
   stops: tr('The cluster stops while PD, TiDB or TiProxy restarts: there are too few to spare one.'),
   connections: tr('Connections to each TiDB server break once.'),
@@ -41,10 +42,11 @@ const timeFactors = {
   commands: { low: 0.5, mid: 1, high: 3 },
 } as const;
 
-/** Returns the result of a step. `ending` is undefined if no step has anything to simulate. */
+/** Returns the result of a step. `ending` is undefined if no step has anything to simulate, or if data `isOffline` already. */
 export function stepResult(
   step: WrittenStep,
   ending: Ending | undefined,
+  isOffline: boolean,
 ): Omit<Unrendered<ChangeStep>, 'n' | 'lines'> {
   const { kind, args, commands, access, destroys, before = [] } = step;
   const deletesData = step.deletesDataOf.length > 0;
@@ -52,7 +54,7 @@ export function stepResult(
   const simulated = ending?.operations.filter(({ operation }) => step.operations?.includes(operation)) ?? [];
   const [longest] = simulated.toSorted((a, b) => durationMs(b) - durationMs(a));
   const bottleneck = ending && longest && bottleneckOf(ending, longest);
-  const effect = effectOf(step, simulated, ending);
+  const effect = effectOf(step, simulated, ending, isOffline);
   const timeAssumes = ending && effect.bytesMoved > 0 && assumedData(ending.cluster);
   return {
     title: format(kind.title),
@@ -104,6 +106,7 @@ function effectOf(
   { kind }: Draft,
   simulated: readonly Progress[],
   ending: Ending | undefined,
+  isOffline: boolean,
 ): Unrendered<StepEffect> {
   const [fromMs = 0, toMs = 0] = [simulated[0]?.startsMs, simulated.at(-1)?.endsMs];
   const during = <T extends { readonly tMs: number }>(points: readonly T[] = []) =>
@@ -131,7 +134,8 @@ function effectOf(
   // Each sentence is printed if its value is true or above 0.
   const sentences: readonly (readonly [Template | undefined, number | boolean | null])[] = [
     [templates.stops, stops],
-    [templates.serves, !stops && !kind.stopsCluster && figures.unavailable === 0],
+    [templates.staysOffline, isOffline],
+    [templates.serves, !isOffline && !stops && !kind.stopsCluster && figures.unavailable === 0],
     [templates.unavailable, figures.unavailable],
     [kind.effect, true],
     [templates.connections, restarted.some(({ role }) => role === 'tidb')],

@@ -10,6 +10,7 @@ import { printShare } from '../../base/units/print';
 import { hasNotReported } from '../../input/formats/pd/stores';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
+import type { Node } from '../../model/description/nodes';
 import type { NextStep } from '../../model/results/next-step';
 import { type Headline, headlineOf, nowCondition } from '../../model/results/outcome';
 import type { Warned } from '../../model/results/results';
@@ -21,6 +22,7 @@ import { locationStep } from '../diagnosis/advice/collect';
 import { commandTargetOf } from '../diagnosis/advice/command-target';
 import { commandsWithSetup } from '../diagnosis/advice/next-steps';
 import { nextStepsFrom } from '../diagnosis/advice/reached';
+import { causeTopic } from '../diagnosis/points';
 import { type OutageNow, outageNow } from './outage-now';
 
 const headlines = {
@@ -69,6 +71,12 @@ const reasons = {
   uncertain: tr('A Region is offline if it cannot form a majority without {stores}.'),
 };
 
+const fullDisks = {
+  down: tr('The disk was full on {stores} at the last heartbeat, and TiKV cannot run without free space.'),
+  same: tr('The last heartbeats showed full disks, and TiKV cannot run without free space.'),
+  up: tr('The disk is full on {stores}. Grow it, or writes will fail even after the quorum is back.'),
+};
+
 /** What an inexact share rests on. */
 const inexact: Partial<Record<keyof typeof causes, Template>> = {
   about: tr(
@@ -102,6 +110,7 @@ export function outageWords({
   isUpperBound,
   lacksZones,
   stores,
+  full,
   removed: removedStoreIds,
   members: downPdMembers,
 }: OutageNow): OutageWords {
@@ -127,11 +136,30 @@ export function outageWords({
       wording === 'zones' ? wording : wording === 'exact' || wording === 'about' ? 'certain' : 'uncertain'
     ];
   const reason = { id: outageId, topic: 'now', part: 'reason', rank: 'vital' } as const;
+  const sentenceOnFull = (template: Template, nodes: readonly Node[]) =>
+    nodes.length === 0
+      ? []
+      : [message(template, { stores: unhashed(abbreviatedList(nodes.map(({ id }) => id))) })];
+  const fullAndDown = sentenceOnFull(
+    fullDisks.down,
+    full.filter(({ id }) => stores.some((store) => store.id === id)),
+  );
+  const fullAndUp = fullAndDown.length > 0 ? [] : sentenceOnFull(fullDisks.up, full);
+  // If all the missing stores are full, the disks are the whole reason.
+  const isAllFull =
+    fullAndDown.length > 0 &&
+    removedStoreIds.length === 0 &&
+    stores.every(({ id }) => full.some((one) => one.id === id));
+  const reasonTexts = isPdLost
+    ? [message(reasons.pd, args), ...fullAndDown, ...sentences.slice(1)]
+    : [...fullAndDown, ...(isAllFull ? [] : [message(ofStores, args)])];
   const basisText = isPdLost ? undefined : inexact[wording];
   return {
     remarks: [
-      ...(isPdLost ? [message(reasons.pd, args), ...sentences.slice(1)] : [message(ofStores, args)]).map(
-        (text) => ({ ...reason, text }),
+      ...reasonTexts.map((text) => ({ ...reason, text })),
+      ...fullAndUp.map(
+        (text) =>
+          ({ ...reason, topic: causeTopic('disk-full'), part: 'also', status: 'failed', text }) as const,
       ),
       ...(basisText
         ? [
@@ -147,7 +175,7 @@ export function outageWords({
     ],
     isCertain: isPdLost || precision !== 'possible',
     headline: message(headlines[isPdLost ? 'pd' : wording], args),
-    cause: paragraph(sentences),
+    cause: paragraph([...sentences, ...(isAllFull ? [message(fullDisks.same)] : fullAndDown)]),
   };
 }
 

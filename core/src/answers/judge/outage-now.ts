@@ -15,6 +15,7 @@ import { serviceWithout } from '../../model/description/failures/service';
 import { deadMembers, type Node } from '../../model/description/nodes';
 import { type RegionColumns, type RemovedStore, removedVoterStores } from '../../model/description/regions';
 import type { DescribedStore } from '../../model/description/stores';
+import { reportedFullStores } from '../../model/disks/fills';
 import type { OutageNowResult } from '../../model/results/outcome';
 import { copysetsOf } from './copies/copyset-builder';
 import { Copysets } from './copies/copysets';
@@ -29,6 +30,8 @@ export interface OutageNow
   readonly lost: number;
   /** The TiKV stores that do not answer. Empty if all Regions have a quorum. */
   readonly stores: readonly Node[];
+  /** The TiKV stores whose disks were full at their last heartbeat, whether they answer or not. */
+  readonly full: readonly Node[];
   /** PD's ids of the stores that have left the cluster and still hold voters. Empty if all Regions have a quorum. */
   readonly removed: readonly number[];
   /** The PD members that are down. Empty if PD has a majority. */
@@ -54,10 +57,11 @@ export const outageNow: (cluster: Description) => OutageNow | undefined = rememb
     if (shares.unavailable === 0)
       return downPdMembers.length === 0
         ? undefined
-        : { ...shares, stores: [], removed: [], members: downPdMembers };
+        : { ...shares, stores: [], full: [], removed: [], members: downPdMembers };
     return {
       ...shares,
       stores: unreachable.map(({ node }) => node),
+      full: reportedFullStores(cluster),
       removed: removed.map(({ id }) => id),
       members: downPdMembers,
     };

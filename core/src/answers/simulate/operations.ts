@@ -56,6 +56,9 @@ const reasons = {
   'too-few-stores': tr(
     'PD refuses it, because fewer TiKV than the {replicas} replicas would be left. Scale out first.',
   ),
+  'too-few-for-tiflash': tr(
+    'PD refuses it, because TiKV and TiFlash together would be fewer than max-replicas, which is {replicas}.',
+  ),
   'no-store-for-leaders': tr('PD refuses it, because leaders are evicted from all other stores.'),
   'already-removed': tr('The store has been removed already.'),
   'unknown-store': tr('PD does not know the store.'),

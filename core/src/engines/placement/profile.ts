@@ -30,6 +30,11 @@ export interface Profile {
   readonly pausesLeaderByDirection: boolean;
   /** True if `tiflash_compute` is a separate engine. */
   readonly tiflashComputeEngine: boolean;
+  /**
+   * True if PD counts TiFlash among the stores that must remain after a removal, and checks the removal of a TiFlash too.
+   * That began with v6.1.0, and ended with tikv/pd#10349.
+   */
+  readonly removalCountsTiflash: boolean;
   /** True if DR auto-sync counts voters by placement rules. Otherwise it uses `primary-replicas` and `dr-replicas`. */
   readonly drCountsByRules: boolean;
   /** True if TiKV reports query counts, which PD uses to find hot Regions. Otherwise it reports only bytes and keys. */
@@ -53,6 +58,7 @@ export function profileOf(version: string): Profile {
     balanceLeaderBatchMax: behavesLikeMaster ? 100 : 10,
     pausesLeaderByDirection: behavesLikeMaster,
     tiflashComputeEngine: behavesLikeMaster,
+    removalCountsTiflash: isAtLeast('v6.1.0') && !behavesLikeMaster,
     drCountsByRules: isAtLeast('v7.5.0') || (isAtLeast('v6.5.6') && !isAtLeast('v6.6.0')),
     reportsQueries: isAtLeast('v5.2.0'),
   };

@@ -162,6 +162,18 @@ export const refusingStores = remembered((cluster: Description): readonly Node[]
   diskFills(cluster).flatMap(({ node, state }) => (state === 'refusing' ? node : [])),
 );
 
+/** With less than this share of its disk free, a TiKV without a reserve is about to go down. */
+const lastFreeShare = 0.02;
+
+/** Returns the TiKV whose last heartbeat showed a full disk: they refuse writes, or have next to nothing free. */
+export function reportedFullStores(cluster: Description): Node[] {
+  if (!cluster.dumps.includes('store')) return [];
+  const full = diskFills(cluster).flatMap(({ node, standing, state, fill }) =>
+    standing === 'measured' && (state === 'refusing' || fill >= 1 - lastFreeShare) ? node.id : [],
+  );
+  return cluster.nodes.filter(({ id, role }) => role === 'tikv' && full.includes(id));
+}
+
 /** Returns the least full of the refusing stores, if so many refuse that no Region has a quorum for its writes. */
 export function writeStopOf(cluster: Description): DiskFill | undefined {
   const { shapes, copies } = cluster.demand.subject;

@@ -4,7 +4,7 @@
  */
 
 import { assumedDataNote } from '../../answers/conditions/assumed-data';
-import { formatIn, type Language, render, tr, trAs, translate } from '../../base/messages/message';
+import { formatIn, type Language, message, render, tr, trAs, translate } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printDuration } from '../../base/units/print';
 import {
@@ -33,6 +33,9 @@ const messages = {
   deletes: tr('deletes data'),
   noRollback: tr('no rollback'),
   unset: tr('(not set)'),
+  onlySpace: tr(
+    'This change only adds space, so it is safe during the outage.<cli> If nodes stay down after it, run `regionwise why`.</cli>',
+  ),
   more: tr('{sign} {count} more'),
 };
 
@@ -90,14 +93,27 @@ function changeStatements(result: ChangeResult): Statement[] {
     outcome.status === 'ok' ||
     !ok ||
     remarks.some(({ topic, status }) => status && topic === outcome.decidedBy);
+  // Only steps that add space are planned during an outage.
+  const addsSpace = now !== undefined && steps.length > 0;
   const reasons = isOwn ? remarks.slice(0, 2) : [];
   const others = remarks.slice(reasons.length).filter(({ status, topic }) => status && topic !== 'risks');
   const statements: Statement[] = [
     ...reasons,
     // The verdict of a refused change already mentions an outage.
-    ...statementsOf({ id: 'outage-now', topic: 'now', part: 'also', status: 'failed' }, ok && now?.sentence),
+    ...statementsOf(
+      {
+        id: 'outage-now',
+        topic: 'now',
+        ...(addsSpace ? { part: 'reason' } : { part: 'also', status: 'failed' }),
+      },
+      ok && now?.sentence,
+    ),
+    ...statementsOf(
+      { id: 'only-space', topic: 'order', part: 'reason' },
+      addsSpace && message(messages.onlySpace),
+    ),
     ...others.map((one) => ({ ...one, part: 'also' as const })),
-    ...stepStatements('end-outage', now?.next.slice(0, 1) ?? []),
+    ...stepStatements('end-outage', (!addsSpace && now?.next.slice(0, 1)) || []),
     ...statementsOf(
       { id: 'assumed-data', topic: 'data', part: 'assumed' },
       timeAssumes && assumedDataNote(timeAssumes),

@@ -101,10 +101,11 @@ function refusalOf(stage: Stage, { joins, leaves, settings }: Operation): Progre
     joining.has(storeIndex) ? { ...store, nodeState: 'Serving' as const } : store,
   );
   const evicted = new Set(stores.filter(({ pauseLeaderIn }) => pauseLeaderIn).map(({ id }) => id));
+  const computeNodes = [...stage.members, ...joins].filter(({ tiflashMode }) => tiflashMode === 'compute');
   for (const { storeIndex } of stage.storesOf(leaves)) {
     const store = stores[storeIndex];
     if (store === undefined) continue;
-    const refusal = removalRefusalOf(stores, store.id, config, profile, evicted);
+    const refusal = removalRefusalOf(stores, store.id, config, profile, evicted, computeNodes.length);
     if (refusal !== undefined) return refusal;
     stores[storeIndex] = { ...store, nodeState: 'Removing' };
   }

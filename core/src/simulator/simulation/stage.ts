@@ -4,7 +4,7 @@ import { type RandomStream, randomStream } from '../../base/random';
 import type { Interval } from '../../base/units/quantity';
 import type { Loss } from '../../engines/elections/questions';
 import { prepareTimeoutMs } from '../../engines/placement/member/prepared';
-import type { Region } from '../../engines/placement/model/region';
+import { isVoter, type Region } from '../../engines/placement/model/region';
 import type { RemovalRefusal } from '../../engines/placement/store/life-cycle';
 import { disconnectedAfterMs } from '../../engines/placement/store/state';
 import type { RecoveryStage } from '../../engines/raft/tikv/unsafe-recovery';
@@ -157,6 +157,8 @@ export class Stage {
   readonly reaches: Reaches;
   readonly periods: Period[] = [];
   readonly events: SimulatedEvent[] = [];
+  /** The operators that have changed the number of a Region's voters, and any later ones for those Regions. */
+  readonly voterChanges: AppliedOperator[] = [];
   /** The unsafe recoveries that PD has accepted. */
   readonly recoveries = new Map<Step, Recovery>();
   /** Undefined unless writes are simulated. */
@@ -205,6 +207,11 @@ export class Stage {
     this.reaches = new Reaches(script, this.faults, judge.placedData);
     this.ledger = new Ledger(this.world);
     this.pd.listeners.add((region, done, isRepair) => this.ledger.note(region, done, isRepair));
+    const resizedIds = new Set<number>();
+    this.pd.listeners.add(({ id, peers }, done) => {
+      if (peers.filter(isVoter).length !== done.after.peers.filter(isVoter).length) resizedIds.add(id);
+      if (resizedIds.has(id)) this.voterChanges.push(done);
+    });
     this.reweighting = new Reweighting(start, this.pd, this.ledger, judge.expectedOutage);
     this.writing = writes && new WriteSteps(this, writes);
     this.gaps = new Gaps(cluster, seed);

@@ -17,6 +17,7 @@ describe('the headline of an outage', () => {
         unavailable: 0.25,
         lost: 0,
         stores: [],
+        full: [],
         removed: [4, 5],
         members: [],
         ...fields,

@@ -106,4 +106,17 @@ describe('the life of a store', () => {
     assert.equal(ask(four, 9), 'unknown-store');
     assert.equal(ask([store(5, 'engine=tiflash')], 5), undefined);
   });
+  // Source: checkReplicaBeforeOfflineStore in the tags of tikv/pd, and tikv/pd#10349.
+  const tiflashRows = [
+    ['v6.0.0', 0, undefined],
+    ['v6.1.0', 0, 'too-few-for-tiflash'],
+    ['v8.5.7', 1, 'too-few-for-tiflash'],
+    ['v8.5.7', 2, undefined],
+    ['v9.0.0', 0, undefined],
+  ] as const;
+  for (const [version, computeNodes, refusal] of tiflashRows)
+    it(`of TiFlash ${refusal ? 'cannot' : 'can'} be ended on ${version} beside a TiKV and ${computeNodes} Compute Nodes`, () => {
+      const stores = [store(1), store(5, 'engine=tiflash')];
+      assert.equal(removalRefusalOf(stores, 5, config(), profileOf(version), new Set(), computeNodes), refusal);
+    });
 });

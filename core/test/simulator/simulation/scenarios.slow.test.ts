@@ -13,6 +13,8 @@ function answer(events: readonly string[], rest = '', topology = zoned(3, 3)) {
     'topology.yaml': topology,
     'topology.plan.yaml': 'hardware: { tikv: { disk: 100 GB } }\n',
     'newer.yaml': `# regionwise: version=${newestLts.replace(/\d+$/, '99')}\n${topology}`,
+    'five.yaml': zoned(3, 3, { 'replication.max-replicas': 5 }),
+    'racks.yaml': zoned(3, 3, { 'replication.isolation-level': 'rack' }),
     'more.yaml':
       'tikv_servers:\n  - { host: 10.0.3.9, config: { server.labels: { zone: z3, host: new } } }\n',
     'a.scenario.yaml': `topology: topology.yaml\nstate: { fill: 30 %, regions: 900 }\nevents:\n${events.map((event) => `  - { at: ${event} }\n`).join('')}${rest}\n`,
@@ -205,6 +207,18 @@ describe('expectations', () => {
     [[`0 s, fail: ${all}`, `1 h, heal: ${all}`], 'lost: "= 0"', true],
     [[`0 s, fail: ${all}`, `1 h, heal: ${all}`], 'rto: "< 1 h"', false],
     [['0 s, do: set, config: { max-replicas: 5 }'], 'usedShare: "> 49 %", at: end', true],
+    // Five replicas in place of three fill the disks from 30 % to 50 %.
+    [['0 s, do: apply, topology: five.yaml'], 'usedShare: "> 49 %", at: end', true],
+    [
+      ['0 s, do: apply, topology: five.yaml', '2 h, do: apply, topology: topology.yaml'],
+      'usedShare: "< 40 %", at: end',
+      true,
+    ],
+    [
+      ['0 s, do: set, config: { max-replicas: 5 }', '1 min, do: apply, topology: topology.yaml'],
+      'usedShare: "> 49 %", at: end',
+      true,
+    ],
   ];
   for (const [events, expected, ok, until = ''] of rows) {
     it(`${expected} ${ok ? 'holds' : 'fails'} after ${events.join('; ')} ${until}`, () => {
@@ -228,6 +242,7 @@ describe('a scenario that cannot be simulated', () => {
     [['0 s, do: set, config: { max-store-down-time: soon }'], /“soon” is not a value/],
     [['0 s, do: set, config: { isolation-level: rack }'], /Set location-labels first/],
     [['0 s, fail: zone=z1, how: { partition: { to: host=z1h2 } }'], /on both sides/],
+    [['0 s, do: apply, topology: racks.yaml'], /Set location-labels first/],
     [['0 s, do: scaleIn'], /needs `store`/],
   ];
   for (const [events, problem] of rows) {

@@ -8,7 +8,7 @@
 
 import { tr } from '../../../base/messages/message';
 import type { Rule } from '../../../engines/placement/model/rule';
-import { type Instance, isTiKV } from '../../../input/cluster/cluster';
+import { type Instance, isStore, isTiKV } from '../../../input/cluster/cluster';
 import type { Description } from '../../../model/description/describe';
 import { copiesUnder, mainRulesOf } from '../../../model/description/placement/main-rules';
 import { changesPlacement, changesPolicies } from '../../../model/difference/placement';
@@ -99,7 +99,7 @@ export const placeByRules: Phase = (runbook) => {
     addStage(runbook, fillSitesStep, arriving, [...fenced, ...firstAdded], true);
   if (growth < 0 && lastKept.length > 0)
     addStage(runbook, shrinkOthersStep, departing, [...withFences(wanted, departing), ...lastKept], true);
-  if (leaving.length > 0) lowerMaxReplicas(runbook);
+  if (removed.some(isStore)) lowerMaxReplicas(runbook);
   const stillGrows = copiesUnder(wanted) > copiesUnder(mainRulesOf(runbook.cluster.rules));
   // A policy may need to change before the stores can leave, so then nothing waits for their removal.
   const keepsFences = departing.length > 0 && !changesPolicies(runbook.difference.placement);

@@ -9,6 +9,7 @@ import { isStore } from '../../../input/cluster/cluster';
 import { replacedPods } from '../../../model/difference/pod-moves';
 import { scaleOutEndsWithError } from '../../actions/dead-nodes';
 import { countedNodes } from '../difference/phrases';
+import { inJoiningOrder } from '../midway/members';
 import type { Runbook, StepKind } from '../runbook';
 import { drainedInRollback, isReplacement } from './drain';
 import { restartStep } from './server-settings';
@@ -69,16 +70,19 @@ const messages = {
 
 /** Adds a step that scales out instances of one role. With `waitsForData`, the step lasts until PD has filled the new stores. */
 export function addScaleOutSteps(runbook: Runbook, wanted: readonly Instance[], waitsForData = true): void {
-  const instances = withoutMovedPods(runbook, wanted);
+  const instances = inJoiningOrder(runbook, withoutMovedPods(runbook, wanted));
   const [first] = instances;
   if (first === undefined) return;
   const { deployer, difference, steps, cluster } = runbook;
   const oldIds = new Set(difference.before.instances.map(({ id }) => id));
   // Look up the joining nodes by address, for the simulation. Skip a Compute Node that reuses the address of an old
   // store, because the lookup would find that store and make it rejoin.
-  const joins = runbook.nodesOf(
-    instances.filter(({ tiflashMode, id }) => tiflashMode !== 'compute' || !oldIds.has(id)),
-  );
+  const joins =
+    first.role === 'pd'
+      ? instances.flatMap((member) => runbook.nodesOf([member]))
+      : runbook.nodesOf(
+          instances.filter(({ tiflashMode, id }) => tiflashMode !== 'compute' || !oldIds.has(id)),
+        );
   const { topology } = runbook.state;
   const deadServers = [...topology.servers.values()].filter(({ id }) => runbook.state.dead.has(id));
   const isRoleDeployed = [...topology.servers.values()].some(({ role }) => role === first.role);

@@ -4,12 +4,18 @@
  */
 
 import { roleName } from '../../../base/facts/roles';
-import { tr } from '../../../base/messages/message';
+import { message, tr } from '../../../base/messages/message';
+import { type Json, valueAt } from '../../../base/text/json/value';
 import { asSequence, find } from '../../../base/text/tree/walk';
+import type { Cluster } from '../../../input/cluster/cluster';
 import { withFigures } from '../../../model/description/with-stores';
+import { objectKey } from '../../../model/difference/kubectl-objects';
+import { objectsIn } from '../../../model/difference/manifests';
 import { changesInPlace } from '../../../model/difference/pod-moves';
 import { deleteStatefulSet, kubectl } from '../../actions/kubectl';
 import { accessForObject } from '../../actions/pods';
+import { growClaims } from '../../actions/volumes/claims';
+import { outageNow } from '../../judge/outage-now';
 import { type LocatedPodSet, podSetsWith } from '../kubectl';
 import { allHealthy, type Phase, type StepKind } from '../runbook';
 
@@ -33,6 +39,34 @@ const appendVolumesStep: StepKind = {
   undo: tr('None once data is on them: a volume cannot be taken out.'),
 };
 
+const whileDown = {
+  claims: tr(
+    'TiDB Operator waits for stores that are down before it resizes their volumes, so the commands also patch the claims.',
+  ),
+  pending: tr(
+    'Every volume claim shows the new capacity, and all Pods are ready. If a claim stays at FileSystemResizePending, delete its Pod, but never the claim.',
+  ),
+  limit: tr('Once all stores are Up, the operator restarts the Pods one by one for the new limits.storage.'),
+};
+
+/** Returns the size of each volume of a TidbCluster's component, by the name of its claim template. */
+function claimSizes(cluster: Cluster, { object, path, set }: LocatedPodSet): Map<string, Json | undefined> {
+  const spec = valueAt(objectsIn(cluster).get(objectKey(object)), ['spec', ...path]);
+  const listAt = (key: string): readonly Json[] => {
+    const list = valueAt(spec, [key]);
+    return Array.isArray(list) ? list : [];
+  };
+  return new Map([
+    [set.role === 'pump' ? 'data' : set.role, valueAt(spec, ['requests', 'storage'])],
+    ...listAt('storageClaims').map(
+      (claim, index) => [`data${index}`, valueAt(claim, ['resources', 'requests', 'storage'])] as const,
+    ),
+    ...listAt('storageVolumes').map(
+      (volume) => [`${set.role}-${valueAt(volume, ['name'])}`, valueAt(volume, ['storageSize'])] as const,
+    ),
+  ]);
+}
+
 function volumeCount({ set }: LocatedPodSet): number {
   return ['storageClaims', 'storageVolumes', 'volumes'].reduce(
     (sum, key) => sum + (asSequence(find(set.pods, key)?.value)?.items.length ?? 0),
@@ -55,7 +89,19 @@ export const volumesPhase: Phase = (runbook) => {
     const instances = before.instances.filter(({ id }) => oldPods.set.instances.includes(id));
     const addsVolumes = volumeCount(pods) > volumeCount(oldPods);
     // `limits.storage` is TiKV's capacity. TiKV reads it only when it starts, so a change needs a restart.
-    const restarts = addsVolumes || manifests.some(({ path }) => path.includes('limits'));
+    const changesLimit = manifests.some(({ path }) => path.includes('limits'));
+    // The operator restarts no Pod while stores are down, so during an outage that restart waits by itself.
+    const isOutage = outageNow(runbook.sides.today.description) !== undefined;
+    const restarts = addsVolumes || (changesLimit && !isOutage);
+    const isDown = !restarts && (isOutage || instances.some(({ id }) => runbook.state.dead.has(id)));
+    // Operator v2 updates the instances that are down first, and resizes their volumes by itself.
+    const oldSizes = claimSizes(before, oldPods);
+    const claimPatches = [...(isDown && pods.path.length > 0 ? claimSizes(after, pods) : [])].flatMap(
+      ([template, size]) =>
+        size === undefined || size === oldSizes.get(template)
+          ? []
+          : growClaims(oldPods.set.instances, template, `${size}`),
+    );
     const wantedBytes =
       runbook.sides.wanted.description.stores.find(({ node }) => pods.set.instances.includes(node.id))?.store
         .capacityBytes ?? 0;
@@ -74,11 +120,17 @@ export const volumesPhase: Phase = (runbook) => {
     // v2, which has no StatefulSet.
     const statefulSetDeletion = addsVolumes && pods.path.length > 0 ? [deleteStatefulSet(pods, 'kept')] : [];
     runbook.add({
-      kind: statefulSetDeletion.length > 0 ? appendVolumesStep : growVolumesStep,
+      kind: {
+        ...(statefulSetDeletion.length > 0 ? appendVolumesStep : growVolumesStep),
+        ...(isDown && { waitFor: whileDown.pending }),
+        ...(isDown && changesLimit && { effect: whileDown.limit }),
+      },
+      before: claimPatches.length > 0 ? [message(whileDown.claims)] : [],
       args: { role: roleName(pods.set.role) },
       commands: [
         ...runbook.deployer.edit({ manifests }, []),
         ...statefulSetDeletion,
+        ...claimPatches,
         kubectl(accessForObject(runbook.commandTarget, pods.object), 'get', 'pvc'),
       ],
       operations: [runbook.configureOperation('set'), ...runbook.restart(restarts ? instances : [])],

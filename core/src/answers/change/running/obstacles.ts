@@ -3,6 +3,8 @@
 import type { Role } from '../../../base/facts/roles';
 import { type Arguments, type Message, tr, type Wording } from '../../../base/messages/message';
 import type { Place } from '../../../base/text/tree/node';
+import { profileOf } from '../../../engines/placement/profile';
+import { refusesTiflashRemoval } from '../../../engines/placement/store/life-cycle';
 import type { Node } from '../../../model/description/nodes';
 import { copiesUnder, mainRulesOf } from '../../../model/description/placement/main-rules';
 import { holdsRegions, refusedLabelKeys } from '../../../model/description/stores';
@@ -61,6 +63,14 @@ const refusals = {
     ),
     instead: tr(
       'If an upgrade to {found} broke off, finish it first, as a change of its own. If the file is old, correct its version.',
+    ),
+  },
+  lastStores: {
+    reason: tr(
+      'PD refuses to remove TiFlash {subject}. TiKV and TiFlash together must stay at least max-replicas, which is {replicas}, and they would be {remaining}.',
+    ),
+    instead: tr(
+      'Set replication.max-replicas to {tikv} in the new file, which is the number of TiKV. Or add TiKV until there are {replicas}.',
     ),
   },
   strictLabels: {
@@ -144,6 +154,23 @@ export function obstacleTo(
     const nodes = applies ? nodesOf() : [];
     if (nodes.length > 0) return { kind, subject: runbook.names(nodes), args };
   }
+  // Too few TiKV are refused for the change as a whole. PD counts a store that is down, but none that is leaving.
+  const isCounted = (node: Node) =>
+    sides.today.description.stores.every(
+      (one) => one.node.id !== node.id || (one.state !== 'Offline' && one.state !== 'Tombstone'),
+    );
+  const leavingTiflash = leaves.filter((node) => node.role === 'tiflash' && isCounted(node));
+  const tikv = stayingNodes('tikv', isCounted).length;
+  const remaining = tikv + stayingNodes('tiflash', isCounted).length;
+  if (
+    leavingTiflash.length > 0 &&
+    refusesTiflashRemoval(remaining, cluster.view.config, profileOf(cluster.version))
+  )
+    return {
+      kind: refusals.lastStores,
+      subject: runbook.names(leavingTiflash),
+      args: { replicas: maxReplicas, remaining, tikv },
+    };
   // Refuse a restart if a store runs a newer version than today's file states. The exception is an upgrade, which sets
   // the version anyway. With TiUP, the exception begins once the upgrade step has copied the new binaries. On
   // Kubernetes it covers all steps, because TiDB Operator rolls the version out by itself.

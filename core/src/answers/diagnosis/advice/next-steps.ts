@@ -18,6 +18,7 @@ import {
   confirmingPdAt,
   withOtherServersStarted,
 } from './cases/bring-back';
+import { adviseGrowingFullDisks } from './cases/full-and-down';
 import { adviseReplacingPods } from './cases/lost-pods';
 import { pdMembersStartedEmpty, survivingPdMember } from './cases/pd-rebuild';
 import { adviseLongerDownTime, adviseStoppingOneByOne } from './cases/planned-work';
@@ -59,6 +60,7 @@ const advisers: readonly Adviser[] = [
   adviseLongerDownTime,
   adviseOnPartialFailures,
   adviseRestoringPdMajority,
+  adviseGrowingFullDisks,
   adviseRestoringQuorums,
   adviseRestartingTidb,
   adviseRestartingTiproxy,
@@ -92,6 +94,16 @@ const maxNamedNodes = 3;
 /** The reasons of the obstacles that are about disk space. */
 const diskSpaceReasons: ReadonlySet<string> = new Set(['low-space', 'low-space-ratio', 'disk-full']);
 
+function advisersFor(trouble: ClusterTrouble): readonly Adviser[] {
+  const { fullStores = [], noQuorumShare, pd } = trouble;
+  // Stores that only ran out of space have all their data, so a recovery would lose writes for nothing.
+  const onlyLacksSpace =
+    fullStores.length > 0 && silentStores(trouble).every(({ address }) => fullStores.includes(address));
+  if (onlyLacksSpace && noQuorumShare > 0 && pd === 'quorum')
+    return [adviseGrowingFullDisks, adviseRestoringQuorums];
+  return isAllLost(trouble) ? [adviseGrowingFullDisks, adviseAfterTotalLoss] : advisers;
+}
+
 /** Returns the steps to take now, in order. The list is empty if nothing is wrong. */
 export function adviceFor(trouble: ClusterTrouble): readonly Advice[] {
   const nameOf = (id: string) => (trouble.podVariables?.has(id) ? `$${trouble.podVariables.get(id)}` : id);
@@ -103,9 +115,7 @@ export function adviceFor(trouble: ClusterTrouble): readonly Advice[] {
       namedByDomain(trouble, ids) ??
       message(ids.length === 1 ? oneStore : severalStores, { names: listed(ids) }),
   };
-  const advice = (isAllLost(trouble) ? [adviseAfterTotalLoss] : advisers).flatMap((adviser) =>
-    adviser(context),
-  );
+  const advice = advisersFor(trouble).flatMap((adviser) => adviser(context));
   return withDomainRestartsMerged(
     withOtherServersStarted(withNetworkRestored(withPodsLookedUp(advice, trouble), trouble), context),
     trouble,

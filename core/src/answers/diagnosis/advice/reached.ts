@@ -8,7 +8,7 @@ import { labelValue } from '../../../engines/placement/store/label';
 import { isDisconnected } from '../../../engines/placement/store/state';
 import { volumeKindsByPod } from '../../../input/formats/operator/volume-kind';
 import { overflowedZoneOf } from '../../../model/capacity/losses/overflowed-zone';
-import { isCountedEmpty } from '../../../model/description/absent-nodes';
+import { absentNodes, isCountedEmpty } from '../../../model/description/absent-nodes';
 import type { Description } from '../../../model/description/describe';
 import { asLikely, type FailedDomain } from '../../../model/description/failures/failed-domain';
 import { storeFailoverOf } from '../../../model/description/failures/lost-nodes';
@@ -16,6 +16,7 @@ import { serviceWithout } from '../../../model/description/failures/service';
 import { zonesOf } from '../../../model/description/failures/zones';
 import type { Node } from '../../../model/description/nodes';
 import { holdsRegions } from '../../../model/description/stores';
+import { reportedFullStores } from '../../../model/disks/fills';
 import type { NextStep } from '../../../model/results/next-step';
 import type { Service } from '../../../model/results/service';
 import { survivingPdMember } from './cases/pd-rebuild';
@@ -104,6 +105,7 @@ export function clusterTroubleOf(reached: ReachedState): ClusterTrouble {
     canFallBackToTikv: reached.canFallBackToTikv,
     tidbLost: service.tidb === 0 && service.tidbUnknown === undefined,
     stores,
+    fullStores: fullStoresOf(cluster, stores),
     noQuorumShare,
     notForQuorum: [
       ...cluster.nodes.filter(({ role }) => role === 'tiflash'),
@@ -113,6 +115,15 @@ export function clusterTroubleOf(reached: ReachedState): ClusterTrouble {
     missingCopyShare,
     obstacles: obstacles.flatMap((obstacle) => refineStoreShortage(reached, stores, obstacle)),
   };
+}
+
+function fullStoresOf(cluster: Description, troubled: readonly TroubledStore[]): string[] {
+  const full = reportedFullStores(cluster).filter(({ id }) =>
+    troubled.every(({ address, isEmptied }) => address !== id || !isEmptied),
+  );
+  const isDown = (node: Node) =>
+    absentNodes(cluster).silent.has(node) && troubled.some(({ address }) => address === node.id);
+  return full.some(isDown) ? full.map(({ id }) => id) : [];
 }
 
 /**

@@ -22,6 +22,8 @@ export interface ClusterTrouble extends ClusterAccess {
 
   /** The stores that are down, disconnected or leaving. */
   readonly stores: readonly TroubledStore[];
+  /** The addresses of the TiKV with full disks. Empty unless one of them is down, and still has replicas. */
+  readonly fullStores?: readonly string[];
   /** The nodes that are not known to be down. */
   readonly liveNodes: readonly NodeName[];
   /** The nodes that do not answer and that TiUP or TiDB Operator still lists. */

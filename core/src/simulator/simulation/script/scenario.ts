@@ -28,6 +28,7 @@ import { gcLifeKey, storeLimitKey, withSetting } from '../../../model/descriptio
 import { withDataAmount, withNodesOf } from '../../../model/description/with-stores';
 import { goesDownWhenFull } from '../../../model/disks/account/limits';
 import { bucketPath, isBucket } from '../../../model/results/bucket';
+import { withReplicationOf } from './applied-settings';
 import { CutLinks } from './cut-links';
 import { dataChangeOf, noPlannedWrites } from './data-change';
 import { failureStep, linkOnlyCut } from './failure';
@@ -161,6 +162,8 @@ class EventResolver {
   private readonly cutLinks = new CutLinks();
   /** The names of the dropped tables. */
   private readonly dropped = new Set<string>();
+  /** The cluster of the last `apply`, or else the one at the start. */
+  private lastTopology: Description;
 
   constructor(
     private readonly start: Description,
@@ -172,6 +175,7 @@ class EventResolver {
     private readonly targets: ScenarioContext['targets'],
   ) {
     this.joined = new Set(start.nodes);
+    this.lastTopology = start;
   }
 
   stepsOf(event: ScenarioEvent): Step[] {
@@ -361,7 +365,18 @@ class EventResolver {
       joins,
       leaves,
       nodes: base.what === 'apply' ? this.applyUpgrade(target.cluster, remaining) : [],
+      ...(base.what === 'apply' && this.applyReplication(target.cluster, at ?? place)),
     };
+  }
+
+  /** Puts the replication settings in force in which a topology differs from the previous one. */
+  private applyReplication(topology: Description, at: Place): Pick<Operation, 'settings'> {
+    const changed = withReplicationOf(this.currentCluster, this.lastTopology, topology);
+    this.lastTopology = topology;
+    if (!changed.ok) return this.report('badSetting', at, changed.problem) ?? {};
+    if (changed.result === this.currentCluster) return {};
+    this.currentCluster = changed.result;
+    return { settings: changed.result };
   }
 
   /** Records the new version, and returns the nodes that must restart for it, in TiUP's order. */
