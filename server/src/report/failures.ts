@@ -17,7 +17,7 @@ const messages = {
   levels: tr('Every kind of failure'),
   others: tr('Other failures'),
   none: tr('Nothing is simulated.'),
-  rates: tr('Estimate the outage of a year…'),
+  rates: tr('Estimate a year’s outage…'),
 };
 
 /**

@@ -53,6 +53,7 @@ describe('language server: hidden characters in the names of a file', () => {
       answers.push(await client.request('regionwise/report', { uri }));
       for (const { path } of domains.filter(({ path }) => path.includes('EVIL')).slice(0, 1))
         answers.push(await client.request('regionwise/simulate', { uri, fail: path }));
+      answers.push(await client.request('regionwise/simulate', { uri, operation: 'maintenance' }));
       for (const [line, said] of text.split('\n').entries()) {
         for (const character of [said.search(/\S/), said.indexOf('EVIL'), said.length]) {
           if (character < 0) continue;

@@ -25,7 +25,7 @@ describe('the chips and the buttons of a report', () => {
 
   it('offer to enter the rates of failures until the year is known', () => {
     const textWith = (plan: string) => textOf(reportPage(reportData(topologyText(3, 1), { plan })));
-    assert.match(textWith(plan), /Estimate the outage of a year…/);
+    assert.match(textWith(plan), /Estimate a year’s outage…/);
     const known = textWith('failures: { host: 0.5/year, repair: 24 h }\n');
     assert.match(known, /Outage in an average year/);
     assert.doesNotMatch(known, /Estimate the outage/);

@@ -19,7 +19,7 @@ export interface WaveLine extends Pick<LineOutcome, 'head' | 'entry' | 'text'> {
 }
 
 export interface WaveLines {
-  /** The text of each line whose machine stops or is blocked. */
+  /** The text of each line whose machine stops, cannot stop, or is down already. */
   readonly lines: readonly WaveLine[];
   /** For each wave, the texts that replace some of these while it is stopped. */
   readonly whileStopped: readonly (readonly WaveLine[])[];
@@ -27,6 +27,8 @@ export interface WaveLines {
 
 const messages = {
   somePods: tr('{wave}: {count} of {all} stopped'),
+  down: tr('down already'),
+  inNoWave: tr('The files show this machine as down, so it is in no wave.'),
   someBlocked: tr('{count} of {all} cannot stop'),
   waveHas: tr('Wave {number} stops {machines}, and takes about {time}.'),
 };
@@ -56,7 +58,16 @@ export function waveLines(
     const all = own.length;
     const standings = own.flatMap(({ id }) => waveOf.get(id) ?? []);
     const indexes = standings.filter((one) => one !== 'blocked');
-    if (standings.length === 0) continue;
+    if (standings.length === 0) {
+      if (own.every(({ host }) => host !== undefined && result.down.includes(host.value)))
+        lines.push({
+          head,
+          state: 'same',
+          text: format(messages.down),
+          details: [format(messages.inNoWave)],
+        });
+      continue;
+    }
     const details = own.flatMap(({ id }) => {
       const wave = waveOf.get(id);
       if (wave === undefined) return [];

@@ -74,6 +74,7 @@ export async function waves(workbench: Workbench, editor: Editor, tally: Tally):
     for (const key of ['Shift+ArrowDown', 'Shift+ArrowDown', 'Delete']) await page.keyboard.press(key);
     await settled().locator('[data-blocked]').waitFor();
     await marks({ '10.1.1.1': /✕ cannot stop/ });
+    await workbench.lenses(/✕.*\|\s*Clear/);
     await workbench.screenshot('maintenance-blocked');
     await workbench.runCommand('File: Revert File');
     await marks({ '10.1.3.1': /^wave 3$/ });

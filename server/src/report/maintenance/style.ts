@@ -31,5 +31,5 @@ export const maintenanceStyle = `
 .wave-chooser button { flex: none; width: 26px; height: 24px; border: 1px solid var(--line); border-radius: 6px; color: var(--link); font-size: 15px; line-height: 1; &:hover { border-color: var(--link); } }
 .maintenance .acts.main-acts { row-gap: 0; }
 .maintenance .main-acts .tasks { margin-top: 12px; & > li { align-items: baseline; padding-block: 10px; } }
-.maintenance .main-acts .command:has(+ .command) { max-height: 116px; overflow-y: auto; & button { position: sticky; top: 0; } }
+.maintenance .main-acts .command:has(+ .command) { max-height: 125px; overflow-y: auto; & button { position: sticky; top: 0; } }
 @media print { .maintenance .main-acts .command:has(+ .command) { max-height: none; } }`;

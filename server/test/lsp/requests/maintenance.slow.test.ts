@@ -100,6 +100,13 @@ describe('language server: maintenance', () => {
     assert.equal(after.ok, true);
   });
 
+  it('counts a store that is down, whose Regions have no replica to spare in the other zones', async () => {
+    const uri = open(healthy.replace('10.1.3.11', '10.1.3.11 # regionwise: state=Down'));
+    const answer = await ask(uri);
+    assert.deepEqual(hintsOn(uri, answer, stores), [...Array(3).fill('✕ cannot stop'), 'down already']);
+    assert.match(sectionOf(answer), /title="TiKV 10\.1\.3\.11:20160[^>]*data-state="failed"/);
+  });
+
   it('moves the hints with their lines, although the answer is kept', async () => {
     const uri = open(healthy);
     await ask(uri);
