@@ -98,7 +98,7 @@ describe('every command', () => {
       assert.match(await output('network shop'), /^✓ A read waits [\d.]+ ms .* z1–z2 1 ms, assumed about /);
     },
     async maintenance() {
-      assert.match(await output('maintenance shop'), /^✓ You can restart all 16 machines in 3 waves/);
+      assert.match(await output('maintenance shop'), /^✓ You can restart all 11 machines in 3 waves/);
     },
     async why() {
       assert.match(await output('why shop --fail zone=z3', 1), /isolation-level zone forbids a second/);

@@ -15,10 +15,12 @@ import { commandTargetOf } from '../diagnosis/advice/command-target';
 import { whyNotComputable } from '../judge/computable';
 import { survivalClasses } from '../judge/data-classes';
 import { withOutageFirst } from '../judge/outage-first';
+import { outageNow } from '../judge/outage-now';
 import { assumptionsOf } from '../survive/assumptions';
 import { downDomains } from '../survive/question';
 import { domainOfStop, type Findings, findingWaves } from './findings';
 import { cureOf, harmOf } from './harm';
+import { storesOf } from './machines';
 import { namedParts } from './named-parts';
 import { maintenanceOutcome } from './outcome';
 import { maintenanceRemarks } from './remarks';
@@ -66,10 +68,10 @@ export function* planningMaintenance(
   const named = stop === undefined ? undefined : namedParts(judge.cluster, stop);
   if (named?.ok === false) return named;
   const findings = yield* findingWaves(judge, named?.result ?? [], failed.result);
-  return {
-    ok: true,
-    result: rendered<MaintenanceResult>(withOutageFirst(resultOf(findings), cluster), language),
-  };
+  // Missing replicas do not bear on a stop without TiKV.
+  const ignoresData = storesOf(findings.machines).length === 0 && outageNow(cluster) === undefined;
+  const result = ignoresData ? resultOf(findings) : withOutageFirst(resultOf(findings), cluster);
+  return { ok: true, result: rendered<MaintenanceResult>(result, language) };
 }
 
 /** Returns the answer for a script. A mark that is worse for another reason, such as an unread file, proves nothing. */
