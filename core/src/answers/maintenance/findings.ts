@@ -11,6 +11,7 @@ import type { FailedDomain } from '../../model/description/failures/failed-domai
 import { domainOf } from '../../model/description/nodes';
 import type { MachineKind } from '../../model/results/maintenance-result';
 import type { ConditionName } from '../../model/results/outcome';
+import type { StopBreach } from '../conditions/stop-breaches';
 import { wideDomains } from '../diagnosis/advice/whole-domains';
 import { type Machine, machinesOf, storesOf } from './machines';
 import { singledNodes } from './named-parts';
@@ -38,6 +39,8 @@ export interface Findings {
   readonly blocked: readonly Stop[];
   /** The indexes of two waves that a reader would expect to be one, and their stop together. */
   readonly split: { readonly waves: readonly [number, number]; readonly stop: Stop } | undefined;
+  /** Set if the cluster is in trouble even without a stop, so that every machine is blocked. */
+  readonly already: StopBreach | undefined;
   readonly doubt: Doubt | undefined;
 }
 
@@ -71,6 +74,8 @@ export function* findingWaves(
     return stop ? [[machine, stop] as const] : [];
   });
   const waves = yield* packingWaves(judge, new Map(alone.filter(([, { status }]) => status !== 'failed')));
+  const blocked = alone.flatMap(([, stop]) => (stop.status === 'failed' ? stop : []));
+  const [already] = blocked.length > 0 && waves.length === 0 ? (yield* judge.judging([])).breaches : [];
   return {
     judge,
     named,
@@ -81,21 +86,22 @@ export function* findingWaves(
     waves,
     // The answer for the named parts says already why they take several waves.
     split: together ? undefined : yield* findingSplit(judge, waves),
-    blocked: alone.flatMap(([, stop]) => (stop.status === 'failed' ? stop : [])),
+    blocked,
+    already: already?.status === 'failed' ? already : undefined,
     doubt: doubtOf(judge, [...named, ...failed]),
   };
 }
 
-/** Returns the first two waves of one zone, or of no zone. */
+/** Returns the last two waves of the zone that has the most. They are the smallest, so they show what limits the size. */
 function* findingSplit(judge: StopJudge, waves: readonly Stop[]): Generator<void, Findings['split']> {
   const byDomain = groupBy([...waves.entries()], ([, wave]) => domainOfStop(judge, wave));
-  for (const [first, second] of byDomain.values())
-    if (second)
-      return {
-        waves: [first[0], second[0]],
-        stop: yield* judge.judging([...first[1].machines, ...second[1].machines]),
-      };
-  return undefined;
+  const [most = []] = [...byDomain.values()].sort((a, b) => b.length - a.length);
+  const [first, second] = most.slice(-2);
+  if (first === undefined || second === undefined) return undefined;
+  return {
+    waves: [first[0], second[0]],
+    stop: yield* judge.judging([...first[1].machines, ...second[1].machines]),
+  };
 }
 
 /** Returns the zone, or the widest other domain, that has the stores of a stop and none of its nodes elsewhere. */

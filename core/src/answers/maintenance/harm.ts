@@ -13,11 +13,12 @@ import type { StopBreach } from '../conditions/stop-breaches';
 import { storesOf } from './machines';
 import type { Stop, StopJudge } from './stops';
 
-/** The frames for a clause: about the stop in question, about two waves as one, and about the planned waves. */
+/** The frames for a clause: about the stop in question, two waves as one, the planned waves, and no stop at all. */
 const frames = {
   stop: tr('During the stop, {why}.'),
   joined: tr('Without the machines of both, {why}.'),
   waves: tr('Even in these waves, {why}.'),
+  always: tr('Even without a stop, {why}.'),
 };
 
 const harms = {
@@ -27,7 +28,6 @@ const harms = {
   pd: tr('PD needs {needed} of its {count} members, and would keep {left}. The whole cluster would stop.'),
   onlyPd: tr('The cluster serves nothing without its only PD.'),
   noServer: tr('No {role} would be left for the applications.'),
-  always: tr('Even without a stop, {why}.'),
 };
 
 /** What follows from a warning, by its condition. */
@@ -81,7 +81,7 @@ export function harmOf(
   { what, status, cause, why }: StopBreach,
   frame: keyof typeof frames = 'stop',
 ): Message {
-  if (what === 'writes') return message(harms.always, { why });
+  if (what === 'writes' || frame === 'always') return message(frames.always, { why });
   if (status !== 'failed') return message(frames[frame], { why });
   if (cause === 'offline') return paragraph([offlineSentence(judge, stop), ...offlineCause(judge, stop)]);
   if (what === 'tidb' || what === 'tiproxy') return message(harms.noServer, { role: roleName(what) });

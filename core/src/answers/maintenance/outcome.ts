@@ -39,6 +39,7 @@ const messages = {
   inTurn: tr('Do not stop {what} together. Stop them one after the other'),
   inWaves: tr('Do not stop {what} at once. Use {count} waves'),
   notNow: tr('Do not stop {what} now'),
+  nothing: tr('Stop nothing now'),
   blocked: tr('You cannot safely stop {what}'),
   severalBlocked: tr('You cannot safely stop {count} of the {machines}, not even one at a time'),
   unknown: tr('Cannot tell whether you can stop {what}'),
@@ -151,9 +152,11 @@ function headlinesOf(findings: Findings): Record<'safe' | 'failed' | 'unknown', 
         message(messages.allShort, args),
       ],
       failed: [
-        blocked.length === 1
-          ? message(messages.blocked, { what: machinesName(namesOf(blocked), kind) })
-          : message(messages.severalBlocked, { ...args, count: blocked.length }),
+        findings.already
+          ? message(messages.nothing)
+          : blocked.length === 1
+            ? message(messages.blocked, { what: machinesName(namesOf(blocked), kind) })
+            : message(messages.severalBlocked, { ...args, count: blocked.length }),
       ],
       unknown: [message(messages.unknownWaves)],
     };

@@ -32,6 +32,7 @@ const messages = {
   onlyCpu: tr('{role}’s CPU use rises from {before} to {at} during the stop.'),
   guessedCpu: tr('By that guess, {role}’s CPU use rises from {before} to {at}.'),
   split: tr('Waves {one} and {other} cannot be one.'),
+  splitByDoubt: tr('Waves {one} and {other} stay apart, because {why}.'),
   lowerLoad: tr('To lower that load, stop them in {count} waves instead.'),
   askPd: tr(
     'Add the saved output of `pd-ctl store` and `pd-ctl region`<cli>, or ask again with `--pd URL`</cli>. The real Regions then decide.',
@@ -40,6 +41,8 @@ const messages = {
   onlyPods: tr(
     'No file shows the Nodes of the Pods. So this answer covers only restarts of these Pods, and no drain of their Nodes.',
   ),
+  guessedPods: tr('The Pods in these waves are only assumed to run there.'),
+  placeholders: tr('TiDB Operator 2 generates the names of Pods, so the names here are placeholders.'),
   unlocated: tr('The waves leave out {names}, because no file gives their location.'),
 };
 
@@ -80,7 +83,12 @@ export function maintenanceRemarks(findings: Findings, precautions: Precautions)
     ...problemRemarks(findings, worst),
     ...rows(
       { id: 'only-pods', topic: 'pods:only', part: 'assumed', rank: 'vital' },
-      kind === 'pod' && message(messages.onlyPods),
+      kind === 'pod' &&
+        paragraph([
+          message(messages.onlyPods),
+          ...(judge.cluster.kind === 'operator-v2' ? [message(messages.placeholders)] : []),
+        ]),
+      doubt?.what === 'zones' && together && waves.length > 0 && message(messages.guessedPods),
     ),
   ];
 }
@@ -92,6 +100,8 @@ function reasonRemarks(findings: Findings, worst: StopTrouble | undefined): Row[
   if (worst === undefined && doubt) return reason(doubt.what, message(messages.doubt, { why: doubt.why }));
   if (worst?.breach.status === 'unknown')
     return reason(worst.breach.what, message(messages.doubt, { why: doubtClause(findings, worst) }));
+  if (worst && findings.already)
+    return reason(worst.breach.what, harmOf(judge, worst.stop, findings.already, 'always'));
   if (worst?.breach.status === 'failed')
     return [
       ...reason(worst.breach.what, harmOf(judge, worst.stop, worst.breach)),
@@ -118,7 +128,8 @@ function doubtClause({ judge, named }: Findings, { breach }: StopTrouble): Messa
   const unlocated = named.flatMap(({ possibleNodes }) =>
     possibleNodes.filter(({ role }) => role === breach.what),
   );
-  return unlocated.length > 0 ? unknownLocation(judge.cluster, unlocated) : breach.why;
+  const lacksPd = breach.what === 'pd' && judge.models[0].byRole.pd.length === 0;
+  return unlocated.length > 0 || lacksPd ? unknownLocation(judge.cluster, unlocated) : breach.why;
 }
 
 function quorumSentence({ judge: { models }, waves }: Findings): Message {
@@ -130,18 +141,17 @@ function quorumSentence({ judge: { models }, waves }: Findings): Message {
 }
 
 /** Says why the waves are not fewer, with a pair that a reader can check. */
-function splitRemarks({ judge, split }: Findings): Row[] {
+function splitRemarks({ judge, split, blocked }: Findings): Row[] {
   const [breach] =
     split?.stop.breaches.filter(({ status, what }) => status !== 'warning' || what === 'load') ?? [];
   if (split === undefined || breach === undefined) return [];
   const [one, other] = split.waves;
-  const harm =
-    breach.status === 'unknown'
-      ? message(messages.alsoDoubt, { why: breach.why })
-      : harmOf(judge, split.stop, breach, 'joined');
+  const args = { one: one + 1, other: other + 1, why: breach.why };
   return rows(
-    { id: 'split', topic: 'cause:waves', part: 'why', rank: 'main' },
-    paragraph([message(messages.split, { one: one + 1, other: other + 1 }), harm]),
+    { id: 'split', topic: 'cause:waves', part: 'why', rank: blocked.length > 0 ? 'detail' : 'main' },
+    breach.status === 'unknown'
+      ? message(messages.splitByDoubt, args)
+      : paragraph([message(messages.split, args), harmOf(judge, split.stop, breach, 'joined')]),
   );
 }
 
@@ -169,13 +179,14 @@ function cpuRemarks({ together, waves }: Findings, worst: StopTrouble | undefine
 }
 
 /** Names the blocked machines, cause by cause, and says what would change that. */
-function blockedRemarks({ judge, named, blocked, kind, machines }: Findings): Row[] {
+function blockedRemarks({ judge, named, blocked, kind, machines, already }: Findings): Row[] {
   const explained = blocked.flatMap((stop) => {
     const [breach] = stop.breaches;
     return breach ? { stop, breach, cure: cureOf(judge, stop, breach) } : [];
   });
   const groups = [...groupBy(explained, ({ cure }) => wordingKey(cure)).values()];
-  const isInHeadline = blocked.length === 1 && (named.length === 0 || machines.length === 1);
+  const isInHeadline =
+    already !== undefined || (blocked.length === 1 && (named.length === 0 || machines.length === 1));
   return groups.flatMap((group, index) => {
     const [{ stop, breach, cure }] = group;
     const names = group.flatMap((one) => one.stop.machines.map(({ name }) => name));

@@ -180,6 +180,12 @@ describe('the waves of all machines', () => {
     );
   });
 
+  it('are none if data is offline already', () => {
+    const { outcome, waves } = planned(filesOf(), { down: ['10.0.1.11,10.0.2.11'] });
+    assert.deepEqual([outcome.headline, waves], ['Stop nothing now', []]);
+    assert.match(outcome.reason ?? '', /^Even without a stop, 6\.3.% of the Regions/);
+  });
+
   it('divide servers evenly whose load is unknown', () => {
     const { waves } = planned(filesOf(), { stop: inEachZone(2, 3) });
     assert.deepEqual(
