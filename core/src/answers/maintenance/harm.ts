@@ -55,7 +55,7 @@ const causes = {
 const cures = {
   bringBack: tr('Bring back {names} first.'),
   bringBackStores: tr('Bring back {names} first, or wait until PD has rebuilt those replicas.'),
-  catchUp: tr('Wait for {names} to catch up. Then save the Regions, and ask again.'),
+  catchUp: tr('Wait for {names} to catch up. Then ask again, with new output of `pd-ctl region`.'),
   replicas: tr('Keep three replicas on three machines first.'),
   labels: tr(
     'Give the stores of each machine the same `host` label, and list it in location-labels. PD then spreads the replicas over three machines or more.',

@@ -156,7 +156,10 @@ function headlinesOf(findings: Findings): Record<'safe' | 'failed' | 'unknown', 
           ? message(messages.nothing)
           : blocked.length === 1
             ? message(messages.blocked, { what: machinesName(namesOf(blocked), kind) })
-            : message(messages.severalBlocked, { ...args, count: blocked.length }),
+            : message(messages.severalBlocked, {
+                count: blocked.length,
+                machines: message(counted[kind], { count: machines.length + down.length }),
+              }),
       ],
       unknown: [message(messages.unknownWaves)],
     };

@@ -8,7 +8,9 @@ import type { Stop } from './stops';
 import type { Precautions } from './work';
 
 const steps = {
-  raise: tr('Raise max-store-down-time from {from} to {to}, so that PD does not replace a stopped store.'),
+  raise: tr(
+    'Raise max-store-down-time from {from} to {to}, so that PD replaces no store if a wave runs late.',
+  ),
   pause: tr('Pause TiDB Operator’s failover, so that it does not replace a stopped Pod.'),
   eachWave: tr('In each wave, move the leaders away, stop the nodes, do your work, and start them again.'),
   oneWave: tr('Move the leaders away, stop the nodes, do your work, and start them again.'),

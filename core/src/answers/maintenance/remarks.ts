@@ -8,8 +8,10 @@ import { abbreviatedList } from '../../base/messages/name-lists';
 import { paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
+import type { Node } from '../../model/description/nodes';
 import { levelWord, partLevel } from '../../model/results/names';
 import type { Remark } from '../../model/results/statements/remark';
+import { planPath } from '../../workspace/plans';
 import { unknownLocation } from '../survive/unknown-location';
 import { domainOfStop, type Findings } from './findings';
 import { consequenceOf, cureOf, harmOf } from './harm';
@@ -24,13 +26,17 @@ const messages = {
   keepsMajority: tr('Every Region keeps a majority of its replicas.'),
   noStore: tr('No TiKV stops, and enough other nodes stay up.'),
   doubt: tr('That is because {why}.'),
+  onlyIf: tr('That is safe only if {condition}.'),
+  wavesAreSafe: tr('The {count} planned waves are safe in any case.'),
+  wavesNeedNoCure: tr('The planned waves need not wait for that.'),
+  locate: tr('Give the zone of each machine under `hosts` in {file}, and ask again.'),
   alsoDoubt: tr('It is unknown whether that is safe, because {why}.'),
   others: tr('The other machines can stop in {count} waves.'),
   blocked: tr('These cannot stop even alone: {names}.'),
   blockedOne: tr('You cannot safely stop {what} even alone.'),
   cpu: tr('{role}’s CPU use rises from {before} to {at} in the busiest wave.'),
   onlyCpu: tr('{role}’s CPU use rises from {before} to {at} during the stop.'),
-  guessedCpu: tr('By that guess, {role}’s CPU use rises from {before} to {at}.'),
+  guessedCpu: tr('By the middle estimate, {role}’s CPU use is {before} now, and {at} during the stop.'),
   split: tr('Waves {one} and {other} cannot be one.'),
   splitByDoubt: tr('Waves {one} and {other} stay apart, because {why}.'),
   lowerLoad: tr('To lower that load, stop them in {count} waves instead.'),
@@ -61,6 +67,8 @@ export function maintenanceRemarks(findings: Findings, precautions: Precautions)
   const worst = doubt && first?.breach.status !== 'failed' ? undefined : first;
   const todo = (id: string, text: Message | false) =>
     rows({ id, topic: `step:${id}`, part: 'todo', rank: 'vital' }, text);
+  // Nobody is told to begin while the answer is open.
+  const isOpen = worst ? worst.breach.status === 'unknown' : doubt !== undefined;
   const needsRegions =
     kind !== 'pod' &&
     !judge.models[0].copysets &&
@@ -70,6 +78,13 @@ export function maintenanceRemarks(findings: Findings, precautions: Precautions)
     ...splitRemarks(findings),
     ...cpuRemarks(findings, worst),
     ...blockedRemarks(findings),
+    ...todo(
+      'locate',
+      isOpen &&
+        !judge.cluster.isKubernetes &&
+        unlocatedNodes(findings).length > 0 &&
+        message(messages.locate, { file: planPath(judge.cluster.path) }),
+    ),
     ...todo('ask-pd', needsRegions && message(messages.askPd)),
     ...todo(
       'lower-load',
@@ -78,7 +93,15 @@ export function maintenanceRemarks(findings: Findings, precautions: Precautions)
         message(messages.lowerLoad, { count: waves.length }),
     ),
     ...overviewOf(waves, precautions).flatMap((text, index) =>
-      rows({ id: overviewId, topic: `step:overview-${index}`, part: 'todo', rank: 'vital' }, text),
+      rows(
+        {
+          id: overviewId,
+          topic: `step:overview-${index}`,
+          part: 'todo',
+          rank: isOpen && !avoidsDoubt(findings) ? 'detail' : 'vital',
+        },
+        text,
+      ),
     ),
     ...problemRemarks(findings, worst),
     ...rows(
@@ -98,8 +121,16 @@ function reasonRemarks(findings: Findings, worst: StopTrouble | undefined): Row[
   const reason = (topic: Remark['topic'], text: Message | false | undefined) =>
     rows({ id: 'reason', topic, part: 'reason', rank: 'vital' }, text);
   if (worst === undefined && doubt) return reason(doubt.what, message(messages.doubt, { why: doubt.why }));
-  if (worst?.breach.status === 'unknown')
-    return reason(worst.breach.what, message(messages.doubt, { why: doubtClause(findings, worst) }));
+  if (worst?.breach.status === 'unknown') {
+    const condition = worst.breach.what === 'quorums' ? worst.stop.after.loss.quorums.onlyIf : undefined;
+    const doubted = condition
+      ? message(messages.onlyIf, { condition })
+      : message(messages.doubt, { why: doubtClause(findings, worst) });
+    return [
+      ...reason(worst.breach.what, doubted),
+      ...reason('count', avoidsDoubt(findings) && message(messages.wavesAreSafe, { count: waves.length })),
+    ];
+  }
   if (worst && findings.already)
     return reason(worst.breach.what, harmOf(judge, worst.stop, findings.already, 'always'));
   if (worst?.breach.status === 'failed')
@@ -124,12 +155,26 @@ function reasonRemarks(findings: Findings, worst: StopTrouble | undefined): Row[
   return [...(consequence ? reason(worst.breach.what, consequence) : []), ...reason('quorums', safe)];
 }
 
-function doubtClause({ judge, named }: Findings, { breach }: StopTrouble): Message {
-  const unlocated = named.flatMap(({ possibleNodes }) =>
-    possibleNodes.filter(({ role }) => role === breach.what),
+/** Returns true if the waves cover all named parts, and need nothing that is unknown. */
+function avoidsDoubt(findings: Findings): boolean {
+  const { together, waves, doubt } = findings;
+  return (
+    together !== undefined &&
+    !doubt &&
+    unlocatedNodes(findings).length === 0 &&
+    waves.every(({ status }) => status !== 'unknown')
   );
+}
+
+/** Returns the nodes that may be in a named zone. */
+function unlocatedNodes({ named }: Findings): Node[] {
+  const stopped = new Set(named.flatMap(({ nodes }) => nodes));
+  return named.flatMap(({ possibleNodes }) => possibleNodes.filter((node) => !stopped.has(node)));
+}
+
+function doubtClause({ judge }: Findings, { breach }: StopTrouble): Message {
   const lacksPd = breach.what === 'pd' && judge.models[0].byRole.pd.length === 0;
-  return unlocated.length > 0 || lacksPd ? unknownLocation(judge.cluster, unlocated) : breach.why;
+  return lacksPd ? unknownLocation(judge.cluster, []) : breach.why;
 }
 
 function quorumSentence({ judge: { models }, waves }: Findings): Message {
@@ -179,7 +224,7 @@ function cpuRemarks({ together, waves }: Findings, worst: StopTrouble | undefine
 }
 
 /** Names the blocked machines, cause by cause, and says what would change that. */
-function blockedRemarks({ judge, named, blocked, kind, machines, already }: Findings): Row[] {
+function blockedRemarks({ judge, named, blocked, kind, machines, already, waves }: Findings): Row[] {
   const explained = blocked.flatMap((stop) => {
     const [breach] = stop.breaches;
     return breach ? { stop, breach, cure: cureOf(judge, stop, breach) } : [];
@@ -195,7 +240,12 @@ function blockedRemarks({ judge, named, blocked, kind, machines, already }: Find
     // Without named parts, the reason has the harm of the first.
     const harm = index > 0 || named.length > 0 ? [harmOf(judge, stop, breach)] : [];
     return [
-      ...rows({ id: 'cure', topic: `step:cure-${index}`, part: 'todo', rank: 'vital' }, cure),
+      ...rows(
+        { id: 'cure', topic: `step:cure-${index}`, part: 'todo', rank: 'vital' },
+        waves.length > 0 && index === groups.length - 1
+          ? paragraph([cure, message(messages.wavesNeedNoCure)])
+          : cure,
+      ),
       ...rows(
         { id: 'blocked', topic: `machines:${index}`, part: 'also', rank: 'vital', status: 'failed' },
         !isInHeadline && paragraph([which, ...harm]),
@@ -206,13 +256,12 @@ function blockedRemarks({ judge, named, blocked, kind, machines, already }: Find
 
 /** Names the failures of the named parts that the reason leaves out, and what the waves still cost. */
 function problemRemarks(findings: Findings, worst: StopTrouble | undefined): Row[] {
-  const { judge, named, together, waves, down, machines } = findings;
+  const { judge, together, waves, down, machines } = findings;
   const failures = troublesOf(together ? [together] : []).filter(({ breach }) => breach.status === 'failed');
   const others = [...failures, ...troublesOf(waves)].filter(
     ({ breach }) => breach.what !== worst?.breach.what || breach.status !== worst.breach.status,
   );
-  const stopped = new Set(named.flatMap(({ nodes }) => nodes));
-  const unlocated = named.flatMap(({ possibleNodes }) => possibleNodes.filter((node) => !stopped.has(node)));
+  const unlocated = unlocatedNodes(findings);
   const unlocatedNames = abbreviatedList([...new Set(unlocated.map(({ machineName }) => machineName))], 3);
   const companions = groupBy(
     waves.flatMap(({ after }) => after.companions),
