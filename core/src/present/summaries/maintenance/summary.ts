@@ -7,7 +7,7 @@ import { abbreviatedList } from '../../../base/messages/name-lists';
 import { punctuation } from '../../../base/messages/punctuation';
 import { printDuration, printShare } from '../../../base/units/print';
 import type { MachineKind, MaintenanceResult, Wave } from '../../../model/results/maintenance-result';
-import { partName } from '../../../model/results/names';
+import { levelWord, partLevel, partName } from '../../../model/results/names';
 import { statusMarks } from '../../../model/results/outcome';
 import { busyShare } from '../../../model/results/overload';
 import { remarksOf } from '../../../model/results/statements/remark';
@@ -30,9 +30,10 @@ const messages = {
   inWave: tr('Wave {number}: {step}'),
   commands: tr('the commands of each wave'),
   onlyCommands: tr('the commands'),
-  withWaits: tr('including the waits'),
+  withWaits: tr('with the waits'),
   downtime: tr('Downtime'),
   none: tr('None'),
+  oneEach: tr('one for each {level:term}'),
   inWaves: tr('in these waves'),
   cpu: tr('{role}’s CPU'),
   upFrom: tr('up from {before}'),
@@ -127,7 +128,14 @@ function waveTable(
 
 function keyFiguresOf({ waves, blocked, totalMs }: MaintenanceResult): KeyFigure[] {
   const [cpu] = waves.flatMap((wave) => wave.cpu ?? []).sort((a, b) => b.at - a.at);
-  const isProved = waves.every(({ status }) => status !== 'unknown');
+  const isProved = waves.every(({ status }) => status === 'ok');
+  const domains = new Set(waves.map(({ domain }) => domain));
+  const level =
+    waves.length > 1 &&
+    domains.size === waves.length &&
+    !domains.has(undefined) &&
+    partLevel(waves[0]?.domain ?? '');
+  const rises = cpu && Math.round(cpu.at * 100) > Math.round(cpu.before * 100);
   const figures: (KeyFigure | false | undefined)[] = [
     blocked.length > 0 && {
       id: 'blocked',
@@ -139,7 +147,12 @@ function keyFiguresOf({ waves, blocked, totalMs }: MaintenanceResult): KeyFigure
         1,
       ),
     },
-    waves.length > 0 && { id: 'waves', label: message(messages.waves), value: `${waves.length}` },
+    waves.length > 0 && {
+      id: 'waves',
+      label: message(messages.waves),
+      value: `${waves.length}`,
+      note: level ? message(messages.oneEach, { level: levelWord(level) }) : undefined,
+    },
     waves.length > 0 && {
       id: 'duration',
       label: message(messages.takes),
@@ -155,7 +168,7 @@ function keyFiguresOf({ waves, blocked, totalMs }: MaintenanceResult): KeyFigure
         note: message(messages.inWaves),
         status: 'ok',
       },
-    cpu && {
+    rises && {
       id: 'cpu',
       label: message(messages.cpu, { role: roleName(cpu.role) }),
       value: printShare(cpu.at, 'rough'),
