@@ -143,6 +143,7 @@ function hindsightOf({
   const away = { forMs: stage.faults.longestMs, downMs: repairDelayMs(cluster) };
   return {
     together: worstPeriod.noQuorum > 0 ? stores : [],
-    ...(stage.ledger.repairs.length > 0 ? { away: { ...away, stores } } : {}),
+    // PD also adds the replicas that were missing before, however short the stop is.
+    ...(stage.ledger.repairs.length > 0 && away.forMs >= away.downMs && { away: { ...away, stores } }),
   };
 }

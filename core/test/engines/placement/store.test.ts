@@ -117,6 +117,9 @@ describe('the life of a store', () => {
   for (const [version, computeNodes, refusal] of tiflashRows)
     it(`of TiFlash ${refusal ? 'cannot' : 'can'} be ended on ${version} beside a TiKV and ${computeNodes} Compute Nodes`, () => {
       const stores = [store(1), store(5, 'engine=tiflash')];
-      assert.equal(removalRefusalOf(stores, 5, config(), profileOf(version), new Set(), computeNodes), refusal);
+      assert.equal(
+        removalRefusalOf(stores, 5, config(), profileOf(version), new Set(), computeNodes),
+        refusal,
+      );
     });
 });
