@@ -14,6 +14,7 @@ describe('the library', () => {
       'check',
       'compare',
       'design',
+      'maintenance',
       'network',
       'simulate',
       'size',

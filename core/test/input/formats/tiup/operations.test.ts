@@ -162,7 +162,10 @@ describe('what check and change say to an operation of TiUP', () => {
 
   it('refuses to scale in the last PD or TiKV', () => {
     const answer = (...nodes: string[]) => ask('scale-in', running, { nodes }).refusals.length;
-    assert.equal(answer('10.0.1.4:9000'), 0);
+    // PD refuses to remove a TiFlash if fewer stores than max-replicas stay.
+    const withThirdStore = running.replace('tikv_servers:\n', 'tikv_servers:\n  - host: 10.0.1.5\n');
+    assert.equal(ask('scale-in', withThirdStore, { nodes: ['10.0.1.4:9000'] }).refusals.length, 0);
+    assert.equal(answer('10.0.1.4:9000'), 1);
     assert.equal(answer('10.0.1.2:20160', '10.0.1.3:20160'), 1);
     assert.equal(answer('10.0.1.1:2379'), 1);
   });
