@@ -1,5 +1,6 @@
 /** Names nodes for the shell functions of a planned stop, which take lists with commas. */
 
+import { sanitizeLine } from '../../../base/messages/sanitize';
 import type { Instance } from '../../../input/cluster/cluster';
 import { storeAddressOf } from '../../../input/formats/pd/match';
 import { holdsRegions } from '../../../model/description/stores';
@@ -14,7 +15,8 @@ export function namedInstance(instance: Instance): NamedNode {
   return { id, role, inPd, holdsRegions: holdsRegions(instance) };
 }
 
-const listWord = (words: readonly string[]) => [...new Set(words)].join(',') || "''";
+/** A line break in a name from a file would begin a line of its own in the printed commands. */
+const listWord = (words: readonly string[]) => sanitizeLine([...new Set(words)].join(',')) || "''";
 
 function idWord(access: ClusterAccess, { id }: NamedNode): string {
   if (access.platform === 'tiup') return shellWord(hostPort(id));
