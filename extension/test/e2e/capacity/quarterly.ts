@@ -72,6 +72,8 @@ export async function quarterly(workbench: Workbench, editor: Editor, tally: Tal
     await view()
       .getByText(/^−\d{3} GB, /)
       .waitFor();
+    // The headline is faded until the options have been tried, and axe would report its contrast.
+    await view().locator('main:not([data-stale]) .what-if:not(:has([aria-busy=true]))').first().waitFor();
     const frame = await (await measuredLine().elementHandle())?.ownerFrame();
     await workbench.eventually(async () => assert.equal(await frame?.evaluate('scrollY'), 0));
     await workbench.screenshot('quarterly-chart');
