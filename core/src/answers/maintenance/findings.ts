@@ -10,6 +10,7 @@ import { stateGapOf } from '../../input/formats/pd/state-gap';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import { domainOf } from '../../model/description/nodes';
 import type { MachineKind } from '../../model/results/maintenance-result';
+import { levelWord, partLevel } from '../../model/results/names';
 import type { ConditionName } from '../../model/results/outcome';
 import type { StopBreach } from '../conditions/stop-breaches';
 import { wideDomains } from '../diagnosis/advice/whole-domains';
@@ -128,4 +129,12 @@ export function doubtOf({ cluster, models }: StopJudge, domains: readonly Failed
   const isGuess =
     wideDomains(domains).length > 0 && podsWithAssumedZone(cluster.demand.subject.cluster).length > 0;
   return isGuess ? { what: 'zones', why: message(messages.guessedPods) } : undefined;
+}
+
+/** Returns the word for the level, such as `zone`, if there are several waves and each has a domain of its own. */
+export function levelOfWaves(domains: readonly (string | undefined)[]): string | undefined {
+  const [first] = domains;
+  const areApart =
+    domains.length > 1 && new Set(domains).size === domains.length && !domains.includes(undefined);
+  return areApart && first ? levelWord(partLevel(first) ?? '') : undefined;
 }

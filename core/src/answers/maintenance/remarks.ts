@@ -9,11 +9,10 @@ import { paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
 import type { Node } from '../../model/description/nodes';
-import { levelWord, partLevel } from '../../model/results/names';
 import type { Remark } from '../../model/results/statements/remark';
 import { planPath } from '../../workspace/plans';
 import { unknownLocation } from '../survive/unknown-location';
-import { domainOfStop, type Findings } from './findings';
+import { domainOfStop, type Findings, levelOfWaves } from './findings';
 import { consequenceOf, cureOf, harmOf } from './harm';
 import { storesOf } from './machines';
 import { decidingStops, machinesName, type StopTrouble, troublesOf } from './outcome';
@@ -142,12 +141,9 @@ function reasonRemarks(findings: Findings, worst: StopTrouble | undefined): Row[
       ),
     ];
   if (waves.length === 0) return [];
-  const domains = waves.map((wave) => domainOfStop(judge, wave));
-  const isByDomain =
-    waves.length > 1 && new Set(domains).size === waves.length && !domains.includes(undefined);
-  const level = levelWord(partLevel(domains[0] ?? '') ?? '');
+  const level = levelOfWaves(waves.map((wave) => domainOfStop(judge, wave)));
   const safe = paragraph([
-    ...(isByDomain ? [message(messages.byDomain, { level })] : []),
+    ...(level ? [message(messages.byDomain, { level })] : []),
     quorumSentence(findings),
   ]);
   // The headline has the warning, and a guess has its own sentence.

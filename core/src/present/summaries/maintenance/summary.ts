@@ -1,5 +1,6 @@
 /** Builds the summary of `maintenance`: its waves as a table, and the steps of each. */
 
+import { levelOfWaves } from '../../../answers/maintenance/findings';
 import { overviewId } from '../../../answers/maintenance/overview';
 import { roleName } from '../../../base/facts/roles';
 import { formatIn, type Language, message, render, type Template, tr } from '../../../base/messages/message';
@@ -7,7 +8,7 @@ import { abbreviatedList } from '../../../base/messages/name-lists';
 import { punctuation } from '../../../base/messages/punctuation';
 import { printDuration, printShare } from '../../../base/units/print';
 import type { MachineKind, MaintenanceResult, Wave } from '../../../model/results/maintenance-result';
-import { levelWord, partLevel, partName } from '../../../model/results/names';
+import { partName } from '../../../model/results/names';
 import { statusMarks } from '../../../model/results/outcome';
 import { busyShare } from '../../../model/results/overload';
 import { remarksOf } from '../../../model/results/statements/remark';
@@ -129,12 +130,7 @@ function waveTable(
 function keyFiguresOf({ waves, blocked, totalMs }: MaintenanceResult): KeyFigure[] {
   const [cpu] = waves.flatMap((wave) => wave.cpu ?? []).sort((a, b) => b.at - a.at);
   const isProved = waves.every(({ status }) => status === 'ok');
-  const domains = new Set(waves.map(({ domain }) => domain));
-  const level =
-    waves.length > 1 &&
-    domains.size === waves.length &&
-    !domains.has(undefined) &&
-    partLevel(waves[0]?.domain ?? '');
+  const level = levelOfWaves(waves.map(({ domain }) => domain));
   const rises = cpu && Math.round(cpu.at * 100) > Math.round(cpu.before * 100);
   const figures: (KeyFigure | false | undefined)[] = [
     blocked.length > 0 && {
@@ -151,7 +147,7 @@ function keyFiguresOf({ waves, blocked, totalMs }: MaintenanceResult): KeyFigure
       id: 'waves',
       label: message(messages.waves),
       value: `${waves.length}`,
-      note: level ? message(messages.oneEach, { level: levelWord(level) }) : undefined,
+      note: level ? message(messages.oneEach, { level }) : undefined,
     },
     waves.length > 0 && {
       id: 'duration',
