@@ -6,6 +6,7 @@ import { describeCluster } from '../model/description/describe';
 import type { MaintenanceResult } from '../model/results/maintenance-result';
 import type { InputFile } from '../workspace/files';
 import type { OpenedCluster } from '../workspace/proposal/proposal';
+import { unreadParts } from '../workspace/unread';
 import { type AnswerOptions, answerOn, openCluster } from './answer';
 
 /** Runs the library's `maintenance` on the only cluster of the files, or on the one that the options name. */
@@ -23,7 +24,9 @@ export function* maintenanceOn(
   request: MaintenanceRequest,
 ): Generator<void, Result<MaintenanceResult>> {
   const planned = yield* planningMaintenance(describeCluster(cluster, plan), request);
-  const answer = answerOn(workspace, cluster, request.language, () => planned, { isDeployed: true });
+  // An error only warns if all of the file was read. A skipped part may have nodes on the same machines.
+  const isDeployed = unreadParts(cluster, workspace).length === 0;
+  const answer = answerOn(workspace, cluster, request.language, () => planned, { isDeployed });
   if (!planned.ok || !answer.ok || answer.result.together === null) return answer;
   // A script reads `together`, so it follows a mark that the files have changed.
   const together = {

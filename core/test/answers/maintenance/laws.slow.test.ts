@@ -95,9 +95,14 @@ describe('the laws of maintenance', () => {
         if (wave === undefined || wave.status === 'unknown' || outcome.status === 'unknown') return;
         for (const machines of [wave.machines, part]) {
           const answer = together(files, machines);
+          // No stop is called safe from a file that is refused and partly unread, but its other conditions must still hold.
+          const [open, ...others] = answer.outcome.conditions.filter(
+            ({ status }) => status === 'failed' || status === 'unknown',
+          );
+          const isOnlyRefused = open?.what === 'files' && open.status === 'failed' && others.length === 0;
           assert.equal(
             answer.together?.answer,
-            'safe',
+            isOnlyRefused ? 'unknown' : 'safe',
             `${machines}: ${answer.outcome.headline} ${answer.outcome.reason}`,
           );
         }

@@ -126,6 +126,16 @@ describe('a planned stop', () => {
       );
     });
 
+  for (const [what, from, to] of [
+    ['a misspelt section', 'tidb_servers:', 'tidb_server:'],
+    ['a bracket that is never closed', 'host: 10.0.3.3', 'host: [10.0.3.3'],
+  ] as const)
+    it(`is never safe with ${what} in the topology`, () => {
+      const files = filesOf().map((file) => ({ ...file, text: file.text.replace(from, to) }));
+      const answer = maintenance(files, { stop: ['10.0.1.11'] });
+      assert.ok(!answer.ok || answer.result.together?.answer === 'unknown');
+    });
+
   it('is never safe beside a file that cannot be read', () => {
     const cut = { ...savedStores(1200), text: savedStores(1200).text.slice(0, 900) };
     const answer = maintenance(filesOf({ others: [cut] }), { stop: ['10.0.1.11'] });
