@@ -4,7 +4,7 @@ import { type Description, describeCluster } from '#core/model/description/descr
 import type { InputFile } from '#core/workspace/files';
 
 /** Returns the description of the one cluster in these files, with its plan. */
-export function described(files: readonly InputFile[]): Description {
+export function descriptionOf(files: readonly InputFile[]): Description {
   const opened = openCluster(files, { language: 'en' });
   assert.ok(opened.ok);
   return describeCluster(opened.result.cluster, opened.result.plan);
@@ -12,7 +12,7 @@ export function described(files: readonly InputFile[]): Description {
 
 /** Works like `described` for the texts of a topology and its plan. */
 export function describedWithPlan(topology: string, plan: string): Description {
-  return described([
+  return descriptionOf([
     { path: 'a.yaml', text: topology },
     { path: 'a.plan.yaml', text: plan },
   ]);

@@ -19,10 +19,10 @@ export function measureSteady(): Figure[] {
   });
 }
 
-function measure(cluster: Description) {
+function measure(described: Description) {
   const before = memoryBytes();
   let [allMs, stepMs, most] = [0, 0, before];
-  const steps = surviving(cluster, { language: 'en' });
+  const steps = surviving(described, { language: 'en' });
   for (let isDone = false; !isDone; ) {
     const from = performance.now();
     isDone = steps.next().done === true;

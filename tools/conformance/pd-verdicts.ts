@@ -122,30 +122,30 @@ function lacksRepair({ breaches }: Row): boolean {
 }
 
 /** Returns a row for each class of data. It asks the judge of `survive`, because the command would judge all pairs of losses too. */
-function rowsOf({ policies }: Recorded, cluster: Description, { domain }: Loss): Row[] {
-  const { main, others } = survivalModels(cluster);
-  const failed = resultOf(resolveFailure(cluster, domain)).map((one) => toFailureDomain(main.byRole, one));
+function rowsOf({ policies }: Recorded, described: Description, { domain }: Loss): Row[] {
+  const { main, others } = survivalModels(described);
+  const failed = resultOf(resolveFailure(described, domain)).map((one) => toFailureDomain(main.byRole, one));
   return policies.map((name) =>
     judgeOf([others.find(({ dataClass }) => dataClass.names.includes(name)) ?? main])(failed, [failed]),
   );
 }
 
 /** Compares every loss under `in-place`. The default objective differs only where that has a breach of `repair`. */
-function* compareLosses(recorded: Recorded, cluster: Description): Generator<Comparison> {
+function* compareLosses(recorded: Recorded, described: Description): Generator<Comparison> {
   for (const loss of recorded.losses) {
-    const rows = rowsOf(recorded, repairingInPlace(cluster), loss);
+    const rows = rowsOf(recorded, repairingInPlace(described), loss);
     yield* compareLoss(recorded, loss, rows);
-    if (rows.some(lacksRepair)) yield* compareAnywhere(recorded, cluster, loss);
+    if (rows.some(lacksRepair)) yield* compareAnywhere(recorded, described, loss);
   }
 }
 
 /** Compares a loss that lacks room under `in-place` with the default objective, which only asks that the repair ends. */
-function* compareAnywhere(recorded: Recorded, cluster: Description, loss: Loss): Generator<Comparison> {
+function* compareAnywhere(recorded: Recorded, described: Description, loss: Loss): Generator<Comparison> {
   const { domain, offline, after } = loss;
   if (after === undefined || most(offline.flat()) > 0) return;
-  const rows = rowsOf(recorded, cluster, loss);
+  const rows = rowsOf(recorded, described, loss);
   yield* compareHeals(recorded.regions, after, rows, ' anywhere');
-  const repair = repairAfterNamedLoss(cluster, resultOf(resolveFailure(cluster, domain)));
+  const repair = repairAfterNamedLoss(described, resultOf(resolveFailure(described, domain)));
   const waitsByRule = rows.some(
     ({ healing }) => healing.outcome === 'blocked' && healing.lacking === undefined,
   );
@@ -155,9 +155,9 @@ function* compareAnywhere(recorded: Recorded, cluster: Description, loss: Loss):
 }
 
 /** Compares today's fullest store, and simulates the loss without an outage after which a store is fullest. */
-function* compareFills({ files, fullest, losses }: Recorded, cluster: Description): Generator<Comparison> {
+function* compareFills({ files, fullest, losses }: Recorded, described: Description): Generator<Comparison> {
   // These are the `uses` of `size`, without its search for counts and remedies.
-  const disks = usesOf(cluster, 0, needsSampleOf(cluster)).find(
+  const disks = usesOf(described, 0, needsSampleOf(described)).find(
     ({ component, resource }) => component === 'tikv' && resource === 'disk-space',
   );
   yield figure('fullest store in size', disks?.use ?? 0, fullest, margin.fill);
@@ -176,7 +176,7 @@ function* compareFills({ files, fullest, losses }: Recorded, cluster: Descriptio
   yield figure('missing copies in simulate', missing, loss.missing, margin.fill);
 }
 
-function described(recorded: Recorded): Description {
+function descriptionOf(recorded: Recorded): Description {
   const {
     clusters: [cluster],
     plans,
@@ -198,8 +198,8 @@ export const pdVerdicts: Suite = {
       .flatMap(({ text }) => text.trim().split('\n'))
       .flatMap((line) => {
         const recorded: Recorded = JSON.parse(line);
-        const cluster = described(recorded);
-        return [...compareLosses(recorded, cluster), ...compareFills(recorded, cluster)].map((one) => ({
+        const described = descriptionOf(recorded);
+        return [...compareLosses(recorded, described), ...compareFills(recorded, described)].map((one) => ({
           ...one,
           id: recorded.id,
         }));

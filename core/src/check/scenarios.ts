@@ -188,7 +188,9 @@ function targetOf(workspace: Workspace, base: Cluster, path: string): Target | u
   if (resultingCluster === undefined) return undefined;
   const plan = (workspaceCluster && workspace.plans.get(workspaceCluster)) ?? workspace.plans.get(base);
   return {
-    cluster: describeCluster(plan === undefined ? resultingCluster : withPlanApplied(resultingCluster, plan)),
+    described: describeCluster(
+      plan === undefined ? resultingCluster : withPlanApplied(resultingCluster, plan),
+    ),
     listed: new Set((isAddition ? fileCluster : resultingCluster).instances.map(({ id }) => id)),
   };
 }

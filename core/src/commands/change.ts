@@ -235,12 +235,12 @@ export function sidesOf(proposal: Proposal): Result<Sides> {
     today: {
       cluster: withMonitors(before.cluster, filesBeside(today)),
       plan: before.plan,
-      description: describeCluster(before.cluster, before.plan),
+      described: describeCluster(before.cluster, before.plan),
     },
     wanted: {
       cluster: withMonitors(after, filesBeside(proposal)),
       plan,
-      description: describeCluster(withDriftedNodes(after, before.cluster), plan),
+      described: describeCluster(withDriftedNodes(after, before.cluster), plan),
     },
     hasNewPlan: plan?.root !== today.plan?.root && plan?.path !== (cluster.base && planPath(cluster.base)),
     end: () => describeCluster(cluster, plan),

@@ -110,23 +110,23 @@ export function overallVerdict(
  * for the recovery time (`objectives.rto`). A caller that has sized the cluster already passes that answer as `size`.
  */
 export function* judgingParts(
-  cluster: Description,
+  described: Description,
   depth: 'sample' | 'simulation',
   options: { readonly language: Language; readonly today?: string | undefined },
   size?: { readonly outcome: AnswerOutcome },
 ): Generator<unknown, VerdictParts> {
   const { language } = options;
   // An expected amount proves no failure, so only the verdict on capacity uses it.
-  const stated = provenOf(cluster);
+  const stated = provenOf(described);
   const survival = yield* survivalOutcome(stated, language);
-  const { outcome } = size ?? (yield* sizingVerdict(cluster, options));
+  const { outcome } = size ?? (yield* sizingVerdict(described, options));
   const currentMonth = 0;
   const judgements = yield* judgingObjectives(stated, currentMonth, { depth });
   return {
     survival,
-    capacity: capacityVerdict(cluster, outcome),
+    capacity: capacityVerdict(described, outcome),
     hasShortage: lacksCapacity(outcome),
-    objectives: judgements.map((judgement) => objectiveVerdict(cluster, judgement, survival, language)),
+    objectives: judgements.map((judgement) => objectiveVerdict(described, judgement, survival, language)),
   };
 }
 
@@ -134,8 +134,11 @@ export function* judgingParts(
  * Returns the verdict on the loss of a machine, which may be known although that on a zone is not. Like the parts of
  * the overall verdict, it does not consider errors in the files.
  */
-export function machineSurvival(cluster: Description, language: Language): Generator<unknown, AnswerOutcome> {
-  return survivalOutcome(provenOf(cluster), language, 'machine');
+export function machineSurvival(
+  described: Description,
+  language: Language,
+): Generator<unknown, AnswerOutcome> {
+  return survivalOutcome(provenOf(described), language, 'machine');
 }
 
 /**
@@ -154,19 +157,19 @@ function capacityVerdict({ demand }: Description, outcome: AnswerOutcome): Headl
 
 /** Returns the verdict on one objective. If `objectives.survive` is met, its verdict is normally `survival`. */
 export function objectiveVerdict(
-  cluster: Description,
+  described: Description,
   judgement: NamedObjectiveJudgement,
   survival: AnswerOutcome,
   language: Language,
 ): ObjectiveVerdict {
-  const { plan } = cluster.demand.subject;
+  const { plan } = described.demand.subject;
   const { objective: key, status, message: judgementText } = judgement;
   // An objective may be met today, while `check` reports that growth or missing headroom will break it. It then gets a
   // warning.
-  const laterMiss = missedOnSameLine(cluster, judgement);
+  const laterMiss = missedOnSameLine(described, judgement);
   if (laterMiss !== undefined) {
     const why = laterMiss.message;
-    const summary = asStated(cluster) ? messages.byEstimate : messages.runsShort;
+    const summary = asStated(described) ? messages.byEstimate : messages.runsShort;
     const capacitySummary = laterMiss.cause === 'capacity' ? [message(summary, { why })] : [];
     const outcome = verdictOf(
       [{ what: `objectives.${key}`, trouble: trouble('warning', why, ...capacitySummary) }],

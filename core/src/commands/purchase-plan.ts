@@ -59,7 +59,7 @@ export function savedPlanOf(files: Proposal, options: RemedyOptions): PurchasePl
   });
 }
 
-const described = ({ cluster, plan }: OpenedCluster) => describeCluster(cluster, plan);
+const descriptionOf = ({ cluster, plan }: OpenedCluster) => describeCluster(cluster, plan);
 
 function planOf(
   files: Proposal,
@@ -87,7 +87,7 @@ function planOf(
       metGoal: () => metGoalOf(existing, language),
       charts: () =>
         useChartsOf(
-          { today: described(today), changed: described(changed), addsNodes, horizon },
+          { today: descriptionOf(today), changed: descriptionOf(changed), addsNodes, horizon },
           deployed,
           keptHistoryOf(cluster, workspace),
         ),
@@ -98,6 +98,6 @@ function planOf(
 /** Returns the verdict on `objectives.survive`, if the plan states that goal and the cluster meets it today. */
 export function metGoalOf(opened: OpenedCluster, language: Language): string | undefined {
   if (opened.plan?.objectives.survive === undefined) return undefined;
-  const [goal] = toEnd(judgingObjectives(described(opened), 0, { only: ['survive'], depth: 'sample' }));
+  const [goal] = toEnd(judgingObjectives(descriptionOf(opened), 0, { only: ['survive'], depth: 'sample' }));
   return goal?.status === 'met' ? render(goal.message, language) : undefined;
 }

@@ -26,30 +26,30 @@ import { recordMeasuredOn } from './observed';
  * the files cannot take the nodes, as with TiUP's own `meta.yaml` or a manifest without Pods of the component.
  */
 export function addNodes(
-  description: Description,
+  described: Description,
   orders: Ordered,
   addressing: Addressing = { usedAddresses: [] },
 ): Edit[] | undefined {
-  const { cluster } = description.demand.subject;
+  const { cluster } = described.demand.subject;
   // Add nothing if the file already has undeployed stores of a role that is being ordered. The order was computed for
   // the running cluster, so these stores may already fulfil it.
   if (
     undeployedStores(cluster).some(({ role }) => orders.some(({ component }) => roleOf(component) === role))
   )
     return undefined;
-  const machines = newMachinesOf(description, orders, addressing);
-  const [written, started] = [description.source.cluster, withoutPendingPods(description.source.cluster)];
-  if (written === started) return addMachines(description, machines);
+  const machines = newMachinesOf(described, orders, addressing);
+  const [written, started] = [described.source.cluster, withoutPendingPods(described.source.cluster)];
+  if (written === started) return addMachines(described, machines);
   // An order counts the Pods that are Pending too. They need a Node, but the manifest has them already.
   const unwritten = [...groupBy(machines, ({ component }) => component)].flatMap(([component, own]) =>
     own.slice(instancesOf(written, component).length - instancesOf(started, component).length),
   );
-  return unwritten.length === 0 ? undefined : addMachines(description, unwritten);
+  return unwritten.length === 0 ? undefined : addMachines(described, unwritten);
 }
 
 /** Works like `addNodes`, for machines that have been made already. */
-export function addMachines(description: Description, machines: readonly NewMachine[]): Edit[] | undefined {
-  const { cluster, plan } = description.demand.subject;
+export function addMachines(described: Description, machines: readonly NewMachine[]): Edit[] | undefined {
+  const { cluster, plan } = described.demand.subject;
   if (cluster.kind !== 'tiup' && (cluster.scaleOutRoot ?? cluster.kubernetes) === undefined) return undefined;
   const editLists =
     cluster.kubernetes === undefined
@@ -57,7 +57,7 @@ export function addMachines(description: Description, machines: readonly NewMach
       : addReplicas(cluster, machines);
   if (editLists.some((edits) => edits.length === 0)) return undefined;
   // These edits come first, because `hosts` may be appended to the plan at the same offset.
-  return [...recordMeasuredOn(description), ...editLists.flat()];
+  return [...recordMeasuredOn(described), ...editLists.flat()];
 }
 
 /** One list of edits for each thing to change. An empty list means that the thing cannot be changed. */

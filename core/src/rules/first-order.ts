@@ -12,9 +12,9 @@ import type { Violation } from './rule';
 const template = tr('{order}.<cli> `regionwise size` shows the figures and the other options.</cli>');
 
 /** Returns the words of the finding, or undefined if no node is missing within the plan's period. */
-export function firstOrderOf(cluster: Description): Pick<Violation, 'template' | 'args'> | undefined {
-  const orders = ordersOf(cluster).filter(({ short }) => short !== null);
-  const steps = firstStepsOf(cluster, orders, plannedMonths(cluster));
-  const [order] = orderHeadlines(orders, steps, cluster.demand.forecast.today);
+export function firstOrderOf(described: Description): Pick<Violation, 'template' | 'args'> | undefined {
+  const orders = ordersOf(described).filter(({ short }) => short !== null);
+  const steps = firstStepsOf(described, orders, plannedMonths(described));
+  const [order] = orderHeadlines(orders, steps, described.demand.forecast.today);
   return order && { template, args: { order: unhashed(order) } };
 }

@@ -25,22 +25,22 @@ const maxSampledStores = 200;
  * Returns the objectives that are missed or unknown, today or at the horizon. Each place in the plan gets at most one
  * judgement, and `missed` wins over `unknown`.
  */
-const unmetJudgementsOf = remembered((cluster: Description): PlacedJudgement[] => {
-  const { objectives = {} } = cluster.demand.subject.plan ?? {};
+const unmetJudgementsOf = remembered((described: Description): PlacedJudgement[] => {
+  const { objectives = {} } = described.demand.subject.plan ?? {};
   const only = ['survive', 'headroom', 'rto', 'p99', 'restore'] as const;
-  const byFormulas = toEnd(judgingObjectives(cluster, 0, { only, depth: 'formulas' }));
+  const byFormulas = toEnd(judgingObjectives(described, 0, { only, depth: 'formulas' }));
   // Formulas only estimate the share of Regions that a failure affects. If they find `survive` unmet, judge again with
   // a sample, as the other commands do.
   const needsSample =
-    cluster.stores.length <= maxSampledStores &&
+    described.stores.length <= maxSampledStores &&
     byFormulas.some(
       ({ objective, status }) =>
-        objective === 'survive' && (status !== 'met' || hasLearnersAmongVoters(cluster)),
+        objective === 'survive' && (status !== 'met' || hasLearnersAmongVoters(described)),
     );
-  const today = needsSample ? toEnd(judgingObjectives(cluster, 0, { only, depth: 'sample' })) : byFormulas;
-  const atHorizon = hasGrowth(cluster.demand)
+  const today = needsSample ? toEnd(judgingObjectives(described, 0, { only, depth: 'sample' })) : byFormulas;
+  const atHorizon = hasGrowth(described.demand)
     ? toEnd(
-        judgingObjectives(cluster, plannedMonths(cluster), {
+        judgingObjectives(described, plannedMonths(described), {
           only: ['survive', 'headroom', 'restore'],
           depth: 'capacity',
         }),
@@ -75,12 +75,12 @@ export function unmetObjectives(cluster: Cluster, plan: Plan | undefined): Place
  * it by the horizon, or if the default headroom of `survive` is missed.
  */
 export function missedOnSameLine(
-  cluster: Description,
+  described: Description,
   { objective, status }: NamedObjectiveJudgement,
 ): PlacedJudgement | undefined {
-  const line = cluster.demand.subject.plan?.objectives[objective]?.at;
+  const line = described.demand.subject.plan?.objectives[objective]?.at;
   if (status !== 'met') return undefined;
-  return unmetJudgementsOf(cluster).find(
+  return unmetJudgementsOf(described).find(
     (judgement) => judgement.status === 'missed' && judgement.at === line,
   );
 }

@@ -32,7 +32,7 @@ const loads = [
   'observed: { storeUsed: 1.9 TB, tidbCpu: 55 %, tikvCpu: 35 % }',
 ];
 
-function described(files: readonly InputFile[]) {
+function descriptionOf(files: readonly InputFile[]) {
   const {
     clusters: [cluster],
     plans,
@@ -59,7 +59,7 @@ describe('addNodes', () => {
             text: `${load} # kept\nobjectives: { survive: zone }\nhardware: { default: { cpu: 16, disk: 2 TB } }\n`,
           },
         ];
-        const before = described(files);
+        const before = descriptionOf(files);
         const edits = addNodes(before, ordersOf(before)) ?? [];
         assert.ok(edits.length > 0);
         const after = files.map(({ path, text }) => ({
@@ -70,7 +70,7 @@ describe('addNodes', () => {
           ),
         }));
         assert.deepEqual(
-          ordersOf(described(after)).flatMap(({ add }) => add),
+          ordersOf(descriptionOf(after)).flatMap(({ add }) => add),
           [],
         );
         assert.deepEqual(
@@ -88,10 +88,10 @@ describe('addNodes on a running cluster', () => {
       text: readFileSync(`samples/full-disk/${path}`, 'utf8'),
       ...(path.endsWith('.json') && { state: true as const }),
     }));
-    const before = described(files);
+    const before = descriptionOf(files);
     const edits = addNodes(before, ordersOf(before));
     assert.ok(edits !== undefined && edits.length > 0);
-    const after = described(edited(files, edits));
+    const after = descriptionOf(edited(files, edits));
     assert.deepEqual(
       ordersOf(after).filter(({ short }) => short !== null),
       [],

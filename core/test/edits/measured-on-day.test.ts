@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { measuredOnDay } from '#core/edits/measured-on-day';
-import { described } from '../described';
+import { descriptionOf } from '../described';
 import { threeZones } from '../three-zones';
 
 const [lastYear, day] = ['asOf: 2026-03-01\n', '2027-03-01'];
@@ -23,7 +23,7 @@ const cases: readonly (readonly [name: string, plan: string, entries: readonly s
 describe('the entries that go with a new measurement', () => {
   for (const [name, plan, expected] of cases)
     it(name, () => {
-      const entries = measuredOnDay(described(threeZones(`${plan}\n`)).source, day);
+      const entries = measuredOnDay(descriptionOf(threeZones(`${plan}\n`)).source, day);
       assert.deepEqual(
         entries.map(({ path, yaml }) => `${path.join('.')}=${yaml}`),
         expected,

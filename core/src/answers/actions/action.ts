@@ -53,7 +53,7 @@ export interface NamedNode {
 /** The model of everything that commands can change in a cluster. */
 export interface ClusterState {
   /** The description. Actions change its version, PD's settings and rules, and the labels of the stores. */
-  readonly cluster: Description;
+  readonly described: Description;
   /** PD's settings as text, by dotted key. The map has at least the settings that will change. */
   readonly pdSettings: ReadonlyMap<string, string>;
   /** The values that SQL statements have set. A key names what was set: `POLICY p1` maps to that policy's options. */

@@ -73,7 +73,7 @@ function saveMatchingDefault(index: number): Action {
     commands: (access) => pdCommandsWithOutput(access, saveCommand, source),
     apply: (state) =>
       saveRules(
-        defaultRules(state.cluster.view.config.replication, false).map((rule) => ({ ...rule, index })),
+        defaultRules(state.described.view.config.replication, false).map((rule) => ({ ...rule, index })),
       ).apply(state),
     undo: () => [],
   };

@@ -12,8 +12,8 @@ export interface NodeStore extends StoreName {
   readonly node: string;
 }
 
-function labelsOf({ cluster }: ClusterState, id: string): readonly StoreLabel[] {
-  return cluster.stores.find(({ node }) => node.id === id)?.store.labels ?? [];
+function labelsOf({ described }: ClusterState, id: string): readonly StoreLabel[] {
+  return described.stores.find(({ node }) => node.id === id)?.store.labels ?? [];
 }
 
 /**
@@ -24,13 +24,13 @@ export function withReportedLabels(
   state: ClusterState,
   reported: ReadonlyMap<string, readonly StoreLabel[]>,
 ): ClusterState {
-  const cluster = withFigures(state.cluster, ({ node, store }) => {
+  const described = withFigures(state.described, ({ node, store }) => {
     const labels = new Map(
       [...store.labels, ...(reported.get(node.id) ?? [])].map((label) => [label.key.toLowerCase(), label]),
     );
     return reported.has(node.id) ? { labels: [...labels.values()] } : {};
   });
-  return { ...state, cluster };
+  return { ...state, described };
 }
 
 function labelCommand(access: ClusterAccess, store: StoreName, args: readonly string[]): string {
@@ -65,8 +65,10 @@ export function deleteLabel(store: NodeStore, key: string, remainingLabels: read
     },
     apply: (state) => {
       const labels = labelsOf(state, store.node).filter((label) => label.key !== key);
-      const cluster = withFigures(state.cluster, ({ node }) => (node.id === store.node ? { labels } : {}));
-      return { state: { ...state, cluster } };
+      const described = withFigures(state.described, ({ node }) =>
+        node.id === store.node ? { labels } : {},
+      );
+      return { state: { ...state, described } };
     },
     undo: (before) =>
       labelsOf(before, store.node)

@@ -139,7 +139,7 @@ export function recoverPd(from: 'old-member' | 'empty'): Action {
       const { pdNeeds, pdMembers = [] } = state.recovery ?? {};
       if (pdNeeds !== 'pd-recover' || !pdMembers.every((id) => isRunning(state, id)))
         return { refusal: message(messages.needsLeader) };
-      const unregistered = state.cluster.stores.map(({ node }) => node.id);
+      const unregistered = state.described.stores.map(({ node }) => node.id);
       return { state: withRecovery(state, { pdNeeds: 'restart', unregistered }) };
     },
     undo: irreversible(messages.storesForgotten),

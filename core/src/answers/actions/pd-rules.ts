@@ -52,8 +52,8 @@ export function saveRules(rules: readonly Rule[], dropped: readonly Rule[] = [])
         ...dropped.map(({ groupId, id }) => ({ group_id: groupId, id })),
       ]),
     apply: (state) => applyRuleChange(state, { do: 'batch', steps }),
-    undo: ({ cluster }) => {
-      const oldRuleByKey = new Map(cluster.rules?.rules.map((rule) => [ruleKey(rule), rule]));
+    undo: ({ described }) => {
+      const oldRuleByKey = new Map(described.rules?.rules.map((rule) => [ruleKey(rule), rule]));
       return [
         saveRules(
           [...rules, ...dropped].flatMap((rule) => oldRuleByKey.get(ruleKey(rule)) ?? []),
@@ -101,7 +101,7 @@ export function saveBundles(ids: readonly string[], ruleSet: RuleSet | undefined
         })),
       ),
     apply: (state) => applyRuleChange(state, { do: 'setBundles', bundles, override: false }),
-    undo: ({ cluster }) => [saveBundles(ids, cluster.rules)],
+    undo: ({ described }) => [saveBundles(ids, described.rules)],
   };
 }
 
@@ -113,7 +113,7 @@ export function setRuleGroup(group: RuleGroup): Action {
       ),
     ],
     apply: (state) => applyRuleChange(state, { do: 'setGroup', group }),
-    undo: ({ cluster }) => [setRuleGroup(ruleGroupIn(cluster.rules, group.id))],
+    undo: ({ described }) => [setRuleGroup(ruleGroupIn(described.rules, group.id))],
   };
 }
 
@@ -125,12 +125,12 @@ export function ruleGroupIn(ruleSet: RuleSet | undefined, id: string): RuleGroup
 
 /** Returns the state after PD has applied a change of its rules, or PD's refusal. */
 function applyRuleChange(state: ClusterState, change: RuleChange): ActionResult {
-  const { cluster, topology } = state;
-  const { rules, view } = cluster;
+  const { described, topology } = state;
+  const { rules, view } = described;
   if (rules === undefined) return { refusal: message(messages.rulesOff) };
   // PD refuses a rule that matches no store. Only the stores in TiUP's topology have known labels. On Kubernetes
   // `stores` is therefore empty, and `changeRules` skips that check.
-  const stores = cluster.stores.flatMap(({ node, store }) => (topology.servers.has(node.id) ? store : []));
+  const stores = described.stores.flatMap(({ node, store }) => (topology.servers.has(node.id) ? store : []));
   const result = changeRules(rules, change, {
     keyType: view.config.keyType,
     maxReplicas: view.config.replication.maxReplicas,
@@ -138,5 +138,5 @@ function applyRuleChange(state: ClusterState, change: RuleChange): ActionResult 
   });
   if (!result.ok)
     return { refusal: message(messages.refused, { reason: message(ruleErrors[result.error.code]) }) };
-  return { state: { ...state, cluster: { ...cluster, rules: result.value } } };
+  return { state: { ...state, described: { ...described, rules: result.value } } };
 }

@@ -44,10 +44,10 @@ export function setPdSetting(key: string, text: string, secretName = key): Actio
     apply: (state) => {
       const refusal = refusalOf(state, key, text);
       if (refusal !== undefined) return { refusal };
-      const changed = withSetting(state.cluster, key, text);
+      const changed = withSetting(state.described, key, text);
       if (!changed.ok) return { refusal: changed.problem };
       return {
-        state: { ...state, cluster: changed.result, pdSettings: withEntry(state.pdSettings, key, text) },
+        state: { ...state, described: changed.result, pdSettings: withEntry(state.pdSettings, key, text) },
       };
     },
     undo: ({ pdSettings }) => {
@@ -71,7 +71,7 @@ const ranges = new Map<string, readonly [min: string, max: string, parse: (text:
 ]);
 
 /** Returns why a setting cannot be changed to `text`, or undefined if it can. */
-function refusalOf({ cluster, topology }: ClusterState, key: string, text: string): Message | undefined {
+function refusalOf({ described, topology }: ClusterState, key: string, text: string): Message | undefined {
   // pd-ctl cannot set these two settings, because it sends them as text while PD expects a boolean or a list.
   if (/^keyspace\.(?:wait-region-split|pre-alloc)$/.test(key)) return message(messages.noCommand, { key });
   if (deprecatedKeys.test(key)) return message(messages.deprecated, { key });
@@ -80,10 +80,10 @@ function refusalOf({ cluster, topology }: ClusterState, key: string, text: strin
   if (min && max && parse && !(parse(text) >= parse(min) && parse(text) <= parse(max)))
     return message(messages.outOfRange, { key, least: min, most: max });
   if (key !== 'replication.strictly-match-label' || booleanOf(text) !== true) return undefined;
-  const mislabelledStore = cluster.stores.find(
+  const mislabelledStore = described.stores.find(
     ({ node, store }) =>
       topology.servers.has(node.id) &&
-      refusedLabelKeys(node, store.labels, cluster.levels, cluster.version).length > 0,
+      refusedLabelKeys(node, store.labels, described.levels, described.version).length > 0,
   );
   return mislabelledStore && message(messages.labelsMismatch, { store: mislabelledStore.node.id });
 }

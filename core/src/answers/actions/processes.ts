@@ -37,7 +37,7 @@ export function isRunning({ dead, recovery }: ClusterState, id: string): boolean
 /** Returns true if a majority of PD's members is running and no recovery of PD is unfinished. */
 export function pdServes(state: ClusterState): boolean {
   // `pdNeeds` is the step that PD still needs before TiKV may use it, such as `pd-recover`.
-  const { pdMembers = idsOf(state.cluster.nodes.filter(({ role }) => role === 'pd')), pdNeeds } =
+  const { pdMembers = idsOf(state.described.nodes.filter(({ role }) => role === 'pd')), pdNeeds } =
     state.recovery ?? {};
   return (
     pdNeeds === undefined &&
@@ -143,7 +143,7 @@ export function bringBack(ids: readonly string[], forgotten: readonly string[] =
       ];
     },
     apply: (state) => ({ state: withRevived(state, ids) }),
-    undo: ({ cluster }) => [stopNodes(cluster.nodes.filter(({ id }) => idsKnownToTiup.includes(id)))],
+    undo: ({ described }) => [stopNodes(described.nodes.filter(({ id }) => idsKnownToTiup.includes(id)))],
   };
 }
 

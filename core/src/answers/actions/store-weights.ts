@@ -13,8 +13,8 @@ export interface WeightedStore extends NodeStore {
 }
 
 /** Returns the stores with the weights that they have in a state. */
-export function withWeightsIn({ cluster }: ClusterState, stores: readonly NodeStore[]): WeightedStore[] {
-  const byNode = new Map(cluster.stores.map(({ node, store }) => [node.id, store]));
+export function withWeightsIn({ described }: ClusterState, stores: readonly NodeStore[]): WeightedStore[] {
+  const byNode = new Map(described.stores.map(({ node, store }) => [node.id, store]));
   return stores.map((store) => {
     const { leaderWeight = 1, regionWeight = 1 } = byNode.get(store.node) ?? {};
     return { ...store, leaderWeight, regionWeight };
@@ -36,7 +36,7 @@ function setWeights(stores: readonly WeightedStore[]): Action {
       ),
     ],
     apply: (state) => ({
-      state: { ...state, cluster: withFigures(state.cluster, ({ node }) => byNode.get(node.id) ?? {}) },
+      state: { ...state, described: withFigures(state.described, ({ node }) => byNode.get(node.id) ?? {}) },
     }),
     undo: (before) => [setWeights(withWeightsIn(before, stores))],
   };

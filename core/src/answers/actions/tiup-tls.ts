@@ -20,7 +20,7 @@ export function switchTls(hasTls: boolean, yamlValue: string | undefined): Actio
     apply: (state) => {
       const count = [...state.topology.servers.values()].filter(({ role }) => role === 'pd').length;
       if (count !== 1) return { refusal: message(severalMembers, { count }) };
-      const switched = withTopologyEdits({ ...state, cluster: { ...state.cluster, hasTls } }, [
+      const switched = withTopologyEdits({ ...state, described: { ...state.described, hasTls } }, [
         { ...tlsField, value: yamlValue },
       ]);
       return refusalIfAnyNodeDead(state) ?? checkEncryptedStart(state, switched, () => true);

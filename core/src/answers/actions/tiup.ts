@@ -134,7 +134,7 @@ export function editTopology(start: ClusterState, edits: readonly TopologyEdit[]
     ],
     apply,
     undo: (before) => {
-      const { topology, cluster } = before;
+      const { topology, described } = before;
       const applied = apply(before);
       const after = 'state' in applied ? applied.state : before;
       // If the edit changed a master key, data may now be encrypted with the new key, so the rollback must keep that
@@ -145,13 +145,15 @@ export function editTopology(start: ClusterState, edits: readonly TopologyEdit[]
         rollbackState === before
           ? edits.map(({ owner, key }) => ({ owner, key, value: topology.maps.get(owner)?.get(key) }))
           : editsBetween(after.topology, rollbackState.topology);
-      const stores = cluster.stores.filter(({ node }) => reload?.labels.has(node.id));
+      const stores = described.stores.filter(({ node }) => reload?.labels.has(node.id));
       const labels = new Map(stores.map(({ node, store }) => [node.id, store.labels]));
       // PD never deletes a label by itself, so the rollback deletes the labels that the reload added.
-      const labelDeletions = stores.flatMap((described) =>
-        (reload?.labels.get(described.node.id) ?? [])
-          .filter(({ key }) => labelValue(described.store, key) === '')
-          .map(({ key }) => deleteLabel(storeNameOf(described, topology), key, described.store.labels)),
+      const labelDeletions = stores.flatMap((describedStore) =>
+        (reload?.labels.get(describedStore.node.id) ?? [])
+          .filter(({ key }) => labelValue(describedStore.store, key) === '')
+          .map(({ key }) =>
+            deleteLabel(storeNameOf(describedStore, topology), key, describedStore.store.labels),
+          ),
       );
       return [editTopology(after, rollbackEdits, reload && { ...reload, labels }), ...labelDeletions];
     },
@@ -173,11 +175,11 @@ export function storeNameOf(
 
 /** Returns the stores among these instances, with their addresses in PD. */
 export function storeNamesIn(
-  { cluster, topology }: ClusterState,
+  { described, topology }: ClusterState,
   instances: readonly Instance[],
 ): NodeStore[] {
   const ids = new Set(instances.map(({ id }) => id));
-  return cluster.stores.filter(({ node }) => ids.has(node.id)).map((store) => storeNameOf(store, topology));
+  return described.stores.filter(({ node }) => ids.has(node.id)).map((store) => storeNameOf(store, topology));
 }
 
 /** Returns the flags with which TiUP logs in to new machines. Without them it logs in as the current user. */
@@ -230,12 +232,15 @@ export function scaleOut(
       if (deadPd !== undefined && instances.some(({ role }) => role === 'pd'))
         return { refusal: message(messages.unhealthy, { node: deadPd }) };
       const labels = new Map(instances.map((instance) => [instance.id, storeLabels(instance)]));
-      const cluster = withFigures(state.cluster, ({ node, store }) => ({
+      const described = withFigures(state.described, ({ node, store }) => ({
         labels: labels.get(node.id) ?? store.labels,
       }));
       const topology = withServers(state.topology, instances);
       return {
-        state: withTopologyEdits({ ...withRevived(state, [...labels.keys()]), cluster, topology }, versions),
+        state: withTopologyEdits(
+          { ...withRevived(state, [...labels.keys()]), described, topology },
+          versions,
+        ),
       };
     },
     undo: () =>
@@ -354,7 +359,7 @@ export function upgradeCluster(version: string | undefined, pinned: readonly Top
     apply: (state) =>
       refusalIfAnyNodeDead(state) ?? {
         state: withTopologyEdits(
-          { ...state, cluster: { ...state.cluster, version: version ?? state.cluster.version } },
+          { ...state, described: { ...state.described, version: version ?? state.described.version } },
           pinned,
         ),
       },

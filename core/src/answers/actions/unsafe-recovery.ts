@@ -48,7 +48,7 @@ function onlineRecoveryCommands(target: string): string[] {
  */
 function applyOnline(state: ClusterState, failed: readonly string[]): ReturnType<Action['apply']> {
   if (!pdServes(state)) return { refusal: message(messages.noPd) };
-  const [silentStore] = state.cluster.stores.flatMap(({ node, state: storeState }) =>
+  const [silentStore] = state.described.stores.flatMap(({ node, state: storeState }) =>
     storeState === 'Tombstone' || failed.includes(node.id) || isRunning(state, node.id) ? [] : node.id,
   );
   if (silentStore !== undefined) return { refusal: message(messages.silent, { store: silentStore }) };
@@ -106,7 +106,7 @@ export function removeFailedStoresOffline(stores: readonly StoreName[]): Action 
       `tikv-ctl ${atLeast(version, 'v5.1.0') ? `--data-dir "\${DATA_DIR:?}"` : `--db "\${DATA_DIR:?}"/db`} unsafe-recover remove-fail-stores -s ${knownIds(stores) ?? `"\${STORE_IDS:?}"`} --all-regions`,
     ],
     apply: (state) => {
-      const running = state.cluster.nodes.find(({ id, role }) => role === 'tikv' && isRunning(state, id));
+      const running = state.described.nodes.find(({ id, role }) => role === 'tikv' && isRunning(state, id));
       return running === undefined
         ? { state: withRecovery(state, { givenUp: [...state.dead] }) }
         : { refusal: message(messages.running, { store: running.id }) };

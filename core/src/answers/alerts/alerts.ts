@@ -159,7 +159,9 @@ function labelsOf(cluster: string, matchers: readonly Matcher[]): Record<string,
   return { env: cluster, ...Object.fromEntries(exact.map(({ label, value }) => [label, value])) };
 }
 
-function absenceNotes(cluster: Description): Message[] {
-  const ids = outOfService(cluster).flatMap(({ role, id }) => (role === 'tikv' || role === 'tidb' ? id : []));
+function absenceNotes(described: Description): Message[] {
+  const ids = outOfService(described).flatMap(({ role, id }) =>
+    role === 'tikv' || role === 'tidb' ? id : [],
+  );
   return ids.length === 0 ? [] : [message(messages.absent, { names: abbreviatedList(ids, 3) })];
 }

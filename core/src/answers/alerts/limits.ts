@@ -76,21 +76,21 @@ export interface CpuLimit extends Limit {
 const rounded = (value: number) => Number(value.toPrecision(3));
 
 /** Returns the share of TiKV's disks that is not available at `holds.usedBytes`, or the reason why it is unknown. */
-export function diskLimitOf(cluster: Description): Result<Limit> {
-  const { subject } = cluster.demand;
-  const { equipped } = assumedHeadroomOf(cluster);
+export function diskLimitOf(described: Description): Result<Limit> {
+  const { subject } = described.demand;
+  const { equipped } = assumedHeadroomOf(described);
   const room = roomOf(equipped);
   const guessed = storesWithoutDisk(subject, 'tikv').length;
   // A share needs no size only if the disks are equal, and if they themselves set the limit.
   if (guessed > 0 && (guessed < subject.shapes.tikv.count || !room?.fullest.length))
     return refused(reasons.disks);
-  if (!room?.usedBytes || reserveShortageOf(cluster)) return refused(reasons.noRoom);
+  if (!room?.usedBytes || reserveShortageOf(described)) return refused(reasons.noRoom);
   // The metric also counts the files beside `usedBytes`. With saved output of pd-ctl, those bytes include the placeholders.
   const hasPlaceholders = room.found.demand.sheet.value('placeholder_share')?.mid === 0;
   const placeholderOn = (bytes: number) => (hasPlaceholders ? 0 : placeholderBytesOn(subject.cluster, bytes));
   const otherBytes = sum(room.allUp.map((one) => one.count * (one.otherBytes + placeholderOn(one.bytes))));
   const effect = room.found.usage.failure === undefined ? risks.full : risks.repair;
-  const unmeasured = fileSystemAssumptions(cluster).map((assumption) =>
+  const unmeasured = fileSystemAssumptions(described).map((assumption) =>
     paragraph([assumption, message(notes.available)]),
   );
   const result = {
@@ -102,9 +102,9 @@ export function diskLimitOf(cluster: Description): Result<Limit> {
 }
 
 /** Returns the mean use of a component's cores at which its busiest node reaches the limit after the planned loss. */
-export function cpuLimitOf(cluster: Description, role: MeasuredRole): Result<CpuLimit> {
-  const { subject } = cluster.demand;
-  const { equipped } = assumedHeadroomOf(cluster);
+export function cpuLimitOf(described: Description, role: MeasuredRole): Result<CpuLimit> {
+  const { subject } = described.demand;
+  const { equipped } = assumedHeadroomOf(described);
   const guessed = nodesWithoutCores(subject).filter((node) => node.role === role).length;
   const isCpu = ({ component, resource }: Usage) => component === role && resource === 'cpu';
   const found = qpsLimitOf(equipped, isCpu);

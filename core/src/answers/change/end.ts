@@ -55,7 +55,7 @@ export function storesNeeded(runbook: Runbook): number {
 export function* judgingEnd(runbook: Runbook): Steps<void> {
   const { today, wanted } = runbook.sides;
   const end = runbook.sides.end();
-  const { worse: faults, old: oldFaults } = yield* worsening(today.description, end);
+  const { worse: faults, old: oldFaults } = yield* worsening(today.described, end);
   const fatal = runbook.steps.length === 0 ? [] : faults.filter(({ isFatal }) => isFatal);
   const objective = wanted.plan?.objectives.survive;
   // One cause breaks many conditions, so only the most direct faults are reported. Take the first non-empty group:
@@ -70,7 +70,7 @@ export function* judgingEnd(runbook: Runbook): Steps<void> {
     ...throttleNotes(described),
     ...limitingSettingsOf(described).map(({ fact }) => fact),
   ];
-  const oldThrottles = limitsOf(today.description).map(({ args }) => JSON.stringify(args));
+  const oldThrottles = limitsOf(today.described).map(({ args }) => JSON.stringify(args));
   const throttle = limitsOf(end).find(({ args }) => !oldThrottles.includes(JSON.stringify(args)));
   for (const { what, level, resource, why } of onePerCondition(reported)) {
     const usual = alternatives[resource ?? what] ?? (resource === undefined ? otherObjective : moreNodes);
@@ -103,7 +103,7 @@ export function* judgingEnd(runbook: Runbook): Steps<void> {
 function addUnknownCoresRisk(runbook: Runbook, end: Description): void {
   const { today } = runbook.sides;
   for (const role of ['tidb', 'tikv'] as const) {
-    const [oldCores, newCores] = [today.description, end].map(
+    const [oldCores, newCores] = [today.described, end].map(
       ({ demand }) => demand.subject.shapes[role].cpuCores,
     );
     const hasLimit = runbook.difference.kept.some(

@@ -112,8 +112,8 @@ const checkNodeCounts: Phase = (runbook) => {
   const affectsPlacement =
     [...removed, ...relabelled].some(({ role }) => role === 'tikv') ||
     settings.some(({ key }) => key.startsWith('replication.'));
-  const { maxReplicas: replicas, locationLabels, isolationLevel } = runbook.cluster.view.config.replication;
-  const wanted = runbook.sides.wanted.description;
+  const { maxReplicas: replicas, locationLabels, isolationLevel } = runbook.described.view.config.replication;
+  const wanted = runbook.sides.wanted.described;
   const stores = wanted.stores.filter(({ node }) => node.role === 'tikv');
   if (!affectsPlacement || stores.length === 0) return;
   const levels = locationLabels.slice(0, locationLabels.indexOf(isolationLevel) + 1);

@@ -107,7 +107,7 @@ function addRisks(runbook: Runbook, ending: Ending): void {
   runbook.risks.push(...voterRisks(runbook, ending, levels), ...memberRisks(runbook, levels));
   const { world, before: storesAtStart } = ending.stage;
   const storesAtEnd = storesAtStart.map((_, storeIndex) => world.figuresOf(storeIndex));
-  const maxSafeFill = highestSafeFill(ending.cluster, storesAtStart, storesAtEnd);
+  const maxSafeFill = highestSafeFill(ending.described, storesAtStart, storesAtEnd);
   if (maxSafeFill !== undefined)
     runbook.risks.push(message(repairWords.room, { fill: printShare(maxSafeFill) }));
   for (const [index, step] of runbook.steps.entries()) {
@@ -115,10 +115,10 @@ function addRisks(runbook: Runbook, ending: Ending): void {
       ({ operation }) => operation.what === 'restart' && step.operations?.includes(operation),
     );
     const effect = duringOperations(ending, restarts);
-    for (const { cause, why, guess } of effect === undefined ? [] : breachesOf(ending.cluster, effect))
+    for (const { cause, why, guess } of effect === undefined ? [] : breachesOf(ending.described, effect))
       if (cause !== 'unknown-cores')
         runbook.risks.push(
-          withGuessNamed(ending.cluster, guess, message(duringRestart, { n: index + 1, why })),
+          withGuessNamed(ending.described, guess, message(duringRestart, { n: index + 1, why })),
         );
   }
 }

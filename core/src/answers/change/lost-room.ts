@@ -20,15 +20,15 @@ import type { Sides } from './sides';
  * does not decide that, because better labels ask for more of it and endanger no data. The figures name it, as `compare`
  * and `size` keep it free.
  */
-export function lostRoom({ today: { description: today }, end }: Sides): Arguments | undefined {
+export function lostRoom({ today: { described: today }, end }: Sides): Arguments | undefined {
   if (!today.data.isAssumed) return undefined;
   const [before, after] = [roomIn(today), roomIn(end())];
   if (!before.innodbSize || !after.innodbSize) return undefined;
   if (after.innodbSize.mid >= before.innodbSize.mid * (1 - notableShare)) return undefined;
   const asData = before.copies !== after.copies || differsInSpace(before, after);
   const unit = { family: dataUnitOf(today.demand).family, asData };
-  const withRepair = (room: Wording, cluster: Description) => {
-    const holds = holdsOf(cluster);
+  const withRepair = (room: Wording, described: Description) => {
+    const holds = holdsOf(described);
     const isSame = roomFigure(holds, unit) === roomFigure(withoutRepair(holds), unit);
     return isSame || !holds.usedBytes ? room : bothRooms(room, holds, unit);
   };
@@ -38,10 +38,10 @@ export function lostRoom({ today: { description: today }, end }: Sides): Argumen
   };
 }
 
-function roomIn(cluster: Description) {
+function roomIn(described: Description) {
   return {
-    ...withoutRepair(holdsOf(cluster)),
-    copies: cluster.demand.subject.copies,
-    ...storingOf(cluster.demand),
+    ...withoutRepair(holdsOf(described)),
+    copies: described.demand.subject.copies,
+    ...storingOf(described.demand),
   };
 }

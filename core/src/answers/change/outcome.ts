@@ -49,11 +49,11 @@ type Verdict = Unrendered<Pick<ChangeResult, 'outcome' | typeof unpublished>>;
 
 /** Returns the verdict of a change, with a remark for each condition that does not hold. `length` is its steps and their time. */
 export function changeVerdict(
-  { refusals, risks, steps: drafts, difference, sides, cluster }: Runbook,
+  { refusals, risks, steps: drafts, difference, sides, described }: Runbook,
   steps: readonly Unrendered<ChangeStep>[],
   length: Message,
 ): Verdict {
-  const today = sides.today.description;
+  const today = sides.today.described;
   // The condition `order` means that there is a safe order of steps.
   const [refused] = refusals;
   if (refused)
@@ -63,7 +63,7 @@ export function changeVerdict(
     };
   const removesTikv =
     difference.removed.filter(isTiKV).length > difference.added.filter(isTiKV).length ||
-    getsSmallerDisks({ difference, cluster });
+    getsSmallerDisks({ difference, described });
   const outageStep = steps.find(interrupts);
   // A risk, or a step with an `effect` that users notice, may be an outage that the simulation misses. So the headline
   // promises "no downtime" only if there is neither.
@@ -93,7 +93,7 @@ export function changeVerdict(
     reason: Message | false | undefined,
     isDoubt = status === 'unknown',
   ) => (reason ? { status, reason, headlines: [isDoubt ? (withDowntime ?? plain) : headline] } : undefined);
-  const isRoomUnknown = removesTikv && !knowsFill({ cluster: today });
+  const isRoomUnknown = removesTikv && !knowsFill({ described: today });
   const lost = steps.length > 0 ? lostRoom(sides) : undefined;
   // The changed keys for which the catalogue of settings does not say whether the change is safe.
   const unclassified = unclassifiedKeys(difference);

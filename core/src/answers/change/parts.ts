@@ -39,8 +39,8 @@ export interface Part {
 }
 
 /** Returns the number of TiFlash nodes that hold replicas. */
-export function tiflashStoreCount({ description }: Side): number {
-  return description.nodes.filter((node) => node.role === 'tiflash' && holdsRegions(node)).length;
+export function tiflashStoreCount({ described }: Side): number {
+  return described.nodes.filter((node) => node.role === 'tiflash' && holdsRegions(node)).length;
 }
 
 /** Returns the parts. They share today's data as the classes of a description do, or equally if a size is unknown. */
@@ -50,7 +50,7 @@ export function partsOf({ today, wanted, hasNewPlan }: Sides): Part[] {
   const [oldTables, newTables] = [byFullName(oldList, qualified), byFullName(newList, qualified)];
   // Start with one candidate part for each table on either side. Equal candidates are merged at the end.
   const tableParts = [...new Map([...oldTables, ...newTables])].map(([key, table]) => {
-    const now = placementAtKey(today.description, oldTables.get(key)?.startKey);
+    const now = placementAtKey(today.described, oldTables.get(key)?.startKey);
     const tiflash = Math.min(oldTables.get(key)?.tiflash ?? 0, tiflashStoreCount(today));
     const [oldTable, newTable] = [oldTables.get(key), newTables.get(key)];
     // A table has `tiflashLabels` if an SQL statement has set its TiFlash replicas. Those replicas stay, unless the
@@ -59,7 +59,7 @@ export function partsOf({ today, wanted, hasNewPlan }: Sides): Part[] {
     const keepsTiflash =
       oldTable?.tiflashLabels !== undefined && newTable?.tiflashLabels === undefined && !isPlanned;
     const wantedPlacement = {
-      ...placementAtKey(wanted.description, newTable?.startKey),
+      ...placementAtKey(wanted.described, newTable?.startKey),
       tiflash: keepsTiflash ? tiflash : (newTable?.tiflash ?? tiflash),
       tiflashLabels: newTable?.tiflashLabels ?? oldTable?.tiflashLabels,
     };
@@ -75,13 +75,13 @@ export function partsOf({ today, wanted, hasNewPlan }: Sides): Part[] {
   // Add a candidate for each data class whose key range does not belong to a table.
   const tableKeys = new Set([...oldTables.values(), ...newTables.values()].map(({ startKey }) => startKey));
   const keys = new Set(
-    [today, wanted].flatMap(({ description }) => description.classes.map(({ range }) => range.startKey)),
+    [today, wanted].flatMap(({ described }) => described.classes.map(({ range }) => range.startKey)),
   );
   const rangeParts = [...keys]
     .filter((key) => !tableKeys.has(key))
     .map((key) => {
-      const now = placementAtKey(today.description, key);
-      const wantedPlacement = { ...now, rules: placementAtKey(wanted.description, key).rules };
+      const now = placementAtKey(today.described, key);
+      const wantedPlacement = { ...now, rules: placementAtKey(wanted.described, key).rules };
       return { tables: [], key, now, wanted: wantedPlacement };
     });
   // Candidates merge if their placements are equal apart from the ids and key ranges of the rules. The first candidate
@@ -97,15 +97,15 @@ export function partsOf({ today, wanted, hasNewPlan }: Sides): Part[] {
   }));
   const shares = sharesOf(
     parts.map(({ tables }) => tables),
-    logicalBytesOf(today.description.demand) || logicalBytesOf(wanted.description.demand),
+    logicalBytesOf(today.described.demand) || logicalBytesOf(wanted.described.demand),
   );
   return parts.map((part, index) => ({ share: shares?.[index] ?? 1 / parts.length, ...part }));
 }
 
 /** Returns today's cluster. If it has no data in TiFlash, the wanted cluster says how well TiFlash compresses. */
 export function withTiflashSize({
-  today: { description: today },
-  wanted: { description: wanted },
+  today: { described: today },
+  wanted: { described: wanted },
 }: Sides): Description {
   if (today.data.tiflashCopyBytes !== undefined || wanted.data.tiflashCopyBytes === undefined) return today;
   const regionBytes = ({ demand, data }: Description) => logicalBytesOf(demand) / data.regions;
@@ -143,18 +143,31 @@ function placementAtKey({ rules, classes }: Description, key = ''): PartPlacemen
 }
 
 /** Returns the cluster with one data class for each part, under the part's current rules. */
-export function withParts(cluster: Description, parts: readonly Part[]): Description {
+export function withParts(described: Description, parts: readonly Part[]): Description {
   const classes = parts.map(({ tables, share, now }, index): DataClass => {
     const range = tableRange(index + 1);
     const learners =
       now.tiflash === 0
         ? []
-        : [tiflashRule(tables[0]?.name ?? 'tables', range, now.tiflash, now.tiflashLabels ?? cluster.levels)];
+        : [
+            tiflashRule(
+              tables[0]?.name ?? 'tables',
+              range,
+              now.tiflash,
+              now.tiflashLabels ?? described.levels,
+            ),
+          ];
     return { names: tables.map(({ name }) => name), share, range, rules: [...now.rules, ...learners] };
   });
   const byKey = new Map(classes.map(({ range, rules }) => [range.startKey, rules]));
   const rules: RuleView = { rulesFor: (startKey) => byKey.get(startKey) ?? [], splitKeys: () => [] };
-  return { ...cluster, classes, regions: undefined, fewCopies: undefined, view: { ...cluster.view, rules } };
+  return {
+    ...described,
+    classes,
+    regions: undefined,
+    fewCopies: undefined,
+    view: { ...described.view, rules },
+  };
 }
 
 /** Returns true if the rules come from a placement policy. TiDB writes such rules itself. */
@@ -174,15 +187,15 @@ export function takeWantedPolicies(parts: readonly Part[]): void {
  */
 export function followRules(
   parts: readonly Part[],
-  cluster: Description,
+  described: Description,
   unknownLabels: readonly string[],
 ): void {
-  const { config, rules } = knownIsolation(cluster.view.config, cluster.rules, unknownLabels);
+  const { config, rules } = knownIsolation(described.view.config, described.rules, unknownLabels);
   for (const part of parts) {
     const pdPlacement =
       rules === undefined
         ? { ...part.now, rules: defaultRules(config.replication, false) }
-        : placementAtKey({ ...cluster, rules }, part.key);
+        : placementAtKey({ ...described, rules }, part.key);
     if (!isOfPolicy(part.now) && !isOfPolicy(pdPlacement))
       part.now = { ...part.now, rules: pdPlacement.rules };
   }

@@ -104,7 +104,7 @@ export function* planningChange(
   if (variables.length > 0)
     runbook.risks.push(message(messages.variables, { names: abbreviatedList(variables) }));
   // During an outage the steps only add space. That makes nothing worse, and PD moves nothing that could be simulated.
-  const isServing = outageNow(sides.today.description) === undefined;
+  const isServing = outageNow(sides.today.described) === undefined;
   if (runbook.refusals.length === 0 && (isServing || runbook.steps.length === 0)) yield* judgingEnd(runbook);
   const { script } = runbook;
   const simulated =
@@ -113,7 +113,7 @@ export function* planningChange(
       : undefined;
   if (simulated?.ok === false) return simulated;
   if (simulated !== undefined) judgeSimulation(runbook, simulated.result);
-  const result = withOutageFirst(resultOf(runbook, simulated?.result, request), sides.today.description);
+  const result = withOutageFirst(resultOf(runbook, simulated?.result, request), sides.today.described);
   return { ok: true, result: rendered(result, request.language) };
 }
 
@@ -124,7 +124,7 @@ function resultOf(
 ): Unrendered<ChangeResult> {
   const { before, after } = runbook.difference;
   const ok = runbook.refusals.length === 0;
-  const isOffline = outageNow(runbook.sides.today.description) !== undefined;
+  const isOffline = outageNow(runbook.sides.today.described) !== undefined;
   // Returns the lines of the wanted files that contain these places, each line once.
   const linesOf = (places: readonly (Place | undefined)[] = []) => {
     const lines = places.flatMap((place) => (place && lineOf(place)) ?? []);

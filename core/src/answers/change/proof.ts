@@ -31,7 +31,7 @@ export function refuseLeftovers(runbook: Runbook): void {
   const leftovers = [
     ...pdLeftovers(runbook),
     ...ruleLeftovers(runbook),
-    ...(runbook.cluster.isKubernetes ? objectLeftovers(runbook) : topologyLeftovers(runbook)),
+    ...(runbook.described.isKubernetes ? objectLeftovers(runbook) : topologyLeftovers(runbook)),
   ];
   for (const subject of new Set(leftovers)) runbook.refuse(notPlanned, subject);
 }
@@ -70,8 +70,8 @@ function pdLeftovers(runbook: Runbook): string[] {
   // the new defaults are. `running.written` is the cluster as its files describe it, without the dumps.
   const fileSettings = (cluster: Cluster) =>
     settingsOf(pdConfigOf({ ...(cluster.running?.written ?? cluster), version: after.version }));
-  const stateSettings = ({ cluster }: ClusterState) => settingsOf(cluster.view.config);
-  const labels = new Map(state.cluster.stores.map(({ node, store }) => [node.id, store.labels]));
+  const stateSettings = ({ described }: ClusterState) => settingsOf(described.view.config);
+  const labels = new Map(state.described.stores.map(({ node, store }) => [node.id, store.labels]));
   const labelsText = (storeLabels: readonly StoreLabel[] = []) =>
     storeLabels
       .flatMap(({ key, value }) => (key === engineKey ? [] : `${key}=${value}`.toLowerCase()))
@@ -108,15 +108,15 @@ function ruleLeftovers({ start, state, sides, difference: { before, after, place
   // `openIsolation` lists the rules that isolate by a label whose values are unknown. If there are any, the rules
   // cannot be compared.
   const isIsolationUnknown =
-    sides.today.description.openIsolation.length + sides.wanted.description.openIsolation.length > 0;
+    sides.today.described.openIsolation.length + sides.wanted.described.openIsolation.length > 0;
   const rules =
     wanted === undefined || isIsolationUnknown
       ? []
       : wrongKeys(
           ruleTexts(writtenRules(before)),
           ruleTexts(wanted),
-          ruleTexts(start.cluster.rules),
-          ruleTexts(state.cluster.rules),
+          ruleTexts(start.described.rules),
+          ruleTexts(state.described.rules),
         );
   // PD's default rule is not compared if no rule file changes. The rule then only mirrors the replication settings,
   // whose values in PD may differ from those in the files.
@@ -143,7 +143,7 @@ function topologyLeftovers({ state, difference: { before, after } }: Runbook): s
     after,
   );
   return [
-    ...(state.cluster.version === after.version.value ? [] : [after.version.value]),
+    ...(state.described.version === after.version.value ? [] : [after.version.value]),
     // `added` has the wanted instances that the final topology's text lacks. Some of them exist anyway, such as a store
     // known only from a dump. Those are in `state.topology.servers`, and are skipped.
     ...[

@@ -151,8 +151,8 @@ export class Runbook {
   rollback: readonly StepRollback[] = [];
   /** True if a step has made PD start moving copies and has left the waiting to a later step. */
   hasPendingMoves = false;
-  /** The descriptions for the simulation: `start` has today's nodes, and `cluster` has the wanted nodes too. */
-  private readonly scriptStart: Pick<Script, 'start' | 'cluster'>;
+  /** The descriptions for the simulation: `start` has today's nodes, and `described` has the wanted nodes too. */
+  private readonly scriptStart: Pick<Script, 'start' | 'described'>;
   /** The nodes that are in the cluster after the steps so far. */
   private presentNodes: Set<Node>;
   private readonly contexts: Pick<ClusterAccess, 'context' | 'contexts'>;
@@ -165,12 +165,12 @@ export class Runbook {
     const start = withParts(withTiflashSize(sides), this.parts);
     this.deadNodes = deadNodesOf(sides.today, difference);
     this.start = startState(
-      withInterimPods(withNodesOf(start, sides.wanted.description), sides.wanted.description, difference),
+      withInterimPods(withNodesOf(start, sides.wanted.described), sides.wanted.described, difference),
       difference,
       this.deadNodes,
     );
     this.state = this.start;
-    this.scriptStart = { start, cluster: this.cluster };
+    this.scriptStart = { start, described: this.described };
     this.presentNodes = new Set(start.nodes);
     this.contexts = contextsOf(difference);
     this.deployer = start.isKubernetes
@@ -179,12 +179,12 @@ export class Runbook {
   }
 
   /** The cluster with today's and the wanted nodes, and with the settings after the steps so far. */
-  get cluster(): Description {
-    return this.state.cluster;
+  get described(): Description {
+    return this.state.described;
   }
 
-  set cluster(cluster: Description) {
-    this.state = { ...this.state, cluster };
+  set described(described: Description) {
+    this.state = { ...this.state, described };
   }
 
   /**
@@ -193,15 +193,15 @@ export class Runbook {
    */
   get commandTarget(): CommandTarget & ClusterAccess {
     const preference = (node: Node) =>
-      Number(this.sides.wanted.description.nodes.some(({ id }) => id === node.id)) -
+      Number(this.sides.wanted.described.nodes.some(({ id }) => id === node.id)) -
       2 * Number(this.deadNodes.doubtful.some(({ id }) => id === node.id));
     const servers = [...this.presentNodes].filter(
       ({ id, role }) => (role === 'pd' || role === 'tidb') && !this.state.dead.has(id),
     );
     const target = commandTargetOf(
       {
-        ...this.cluster,
-        deployedAs: this.sides.today.description.deployedAs || this.sides.wanted.description.deployedAs,
+        ...this.described,
+        deployedAs: this.sides.today.described.deployedAs || this.sides.wanted.described.deployedAs,
         nodes: servers.sort((a, b) => preference(b) - preference(a)),
       },
       [],
@@ -236,7 +236,7 @@ export class Runbook {
   add(draft: Draft): void {
     const access = draft.access ?? this.commandTarget;
     const [rollback, losses]: [Action[], Loss[]] = [[], []];
-    const { rules } = this.cluster;
+    const { rules } = this.described;
     const [stateBefore, refusalCount] = [this.state, this.refusals.length];
     const recordUndo = (action: Action) => {
       const undo = action.undo(this.state);
@@ -267,8 +267,8 @@ export class Runbook {
     }
     // Update the parts if the step may have changed PD's rules. Without explicit rules, placement follows PD's
     // settings, so any step that configures PD counts.
-    if (draft.configures !== undefined && (rules === undefined || rules !== this.cluster.rules))
-      followRules(this.parts, this.cluster, this.sides.wanted.description.unknownLabels);
+    if (draft.configures !== undefined && (rules === undefined || rules !== this.described.rules))
+      followRules(this.parts, this.described, this.sides.wanted.described.unknownLabels);
     this.steps.push({
       ...draft,
       operations: this.operationsOf(draft),
@@ -329,7 +329,7 @@ export class Runbook {
    * has moved all data.
    */
   configureOperation(what: 'set' | 'apply'): Operation {
-    return this.operation(what, { settings: withParts(this.cluster, this.parts) });
+    return this.operation(what, { settings: withParts(this.described, this.parts) });
   }
 
   /** Returns a rolling restart of the instances that are in the cluster at this step. */
@@ -340,7 +340,7 @@ export class Runbook {
 
   nodesOf(instances: readonly Instance[]): Node[] {
     const ids = new Set(instances.map(({ id }) => id));
-    return this.cluster.nodes.filter(({ id }) => ids.has(id));
+    return this.described.nodes.filter(({ id }) => ids.has(id));
   }
 
   names(nodes: readonly { readonly id: string }[]): Message {

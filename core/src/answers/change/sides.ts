@@ -7,7 +7,7 @@ import type { Description } from '../../model/description/describe';
 /** One side of a change: today's cluster or the wanted cluster. */
 export interface Side {
   readonly cluster: Cluster;
-  readonly description: Description;
+  readonly described: Description;
   /** The side's own plan, or else the plan of the other side. */
   readonly plan: Plan | undefined;
 }

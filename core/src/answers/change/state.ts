@@ -17,13 +17,14 @@ import { policyEntry, targetEntry } from '../actions/sql';
 import { storedTopologyOf } from '../actions/stored-topology';
 import type { DeadNodes } from './running/dead-machines';
 
-/** Returns the state before the first step. `cluster` is today's cluster plus the stores that will join. */
+/** Returns the state before the first step. `described` is today's cluster plus the stores that will join. */
 export function startState(
-  cluster: Description,
+  described: Description,
   { before, settings, removed, redeployed }: Difference,
   { confirmed, presumed }: DeadNodes,
 ): ClusterState {
-  const { maxReplicas, locationLabels, isolationLevel, strictlyMatchLabel } = cluster.view.config.replication;
+  const { maxReplicas, locationLabels, isolationLevel, strictlyMatchLabel } =
+    described.view.config.replication;
   const pdSettings = new Map([
     ['replication.max-replicas', `${maxReplicas}`],
     ['replication.location-labels', `${locationLabels}`],
@@ -31,20 +32,20 @@ export function startState(
     ['replication.strictly-match-label', `${strictlyMatchLabel}`],
   ]);
   for (const change of settings.filter(isPersistedByPd)) {
-    const text = valueInForce(cluster.version, change, 'before');
+    const text = valueInForce(described.version, change, 'before');
     if (text !== undefined) pdSettings.set(change.key, text);
   }
   // If the `import` command could not see a value, the description holds a default in its place. A rollback must not
   // set that guess, so it is dropped.
-  if (cluster.standings.replicas === 'unknown') pdSettings.delete('replication.max-replicas');
-  if (cluster.standings.locationLabels === 'unknown') pdSettings.delete('replication.location-labels');
+  if (described.standings.replicas === 'unknown') pdSettings.delete('replication.max-replicas');
+  if (described.standings.locationLabels === 'unknown') pdSettings.delete('replication.location-labels');
   // Some instances that the change removes may be in the state Tombstone already. They still count as `leaving`,
   // because TiUP lists them until they are pruned.
   const tombstones = [...removed, ...redeployed.map(([old]) => old)].filter((instance) =>
     isTombstone(before, instance),
   );
   return {
-    cluster,
+    described,
     pdSettings,
     sql: sqlEntries(before),
     topology: { ...storedTopologyOf(before), leaving: new Set(tombstones.map(({ id }) => id)) },

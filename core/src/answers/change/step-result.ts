@@ -55,7 +55,7 @@ export function stepResult(
   const [longest] = simulated.toSorted((a, b) => durationMs(b) - durationMs(a));
   const bottleneck = ending && longest && bottleneckOf(ending, longest);
   const effect = effectOf(step, simulated, ending, isOffline);
-  const timeAssumes = ending && effect.bytesMoved > 0 && assumedData(ending.cluster);
+  const timeAssumes = ending && effect.bytesMoved > 0 && assumedData(ending.described);
   return {
     title: format(kind.title),
     commands: printedCommands(commands, access),
@@ -63,7 +63,7 @@ export function stepResult(
     // (`isFinal`) omits the list, because its own texts already say the same.
     before: [...kind.before.map(format), ...before, ...(kind.isFinal ? [] : destroys)],
     waitFor: format(kind.waitFor),
-    minutes: minutesOf(kind.minutes, simulated, ending?.cluster.data.assumedFill),
+    minutes: minutesOf(kind.minutes, simulated, ending?.described.data.assumedFill),
     ...(timeAssumes && { timeAssumes }),
     bottleneck:
       bottleneck === undefined || kind.bottleneck !== undefined

@@ -56,7 +56,7 @@ function tasksOf(runbook: Runbook): Task[] {
   // dead, all old members leave with it.
   const isDead = ({ id }: Instance) => state.dead.has(id);
   const pdLeavingFirst = oldPd.filter((one) =>
-    state.cluster.isKubernetes ? oldPd.some(isDead) : isDead(one),
+    state.described.isKubernetes ? oldPd.some(isDead) : isDead(one),
   );
   const pdLeavingLater = oldPd.filter((one) => !pdLeavingFirst.includes(one));
   const replacesPd = joining.some(({ role }) => role === 'pd');
@@ -82,7 +82,7 @@ function tasksOf(runbook: Runbook): Task[] {
   // DR auto-sync needs the stores and the rules of both data centers. So it is enabled after the placement changes, but
   // disabled before them.
   const placementPhases =
-    sides.wanted.description.requests.drAutoSync === undefined
+    sides.wanted.described.requests.drAutoSync === undefined
       ? [replicationMode, placementPhase]
       : [placementPhase, replicationMode];
   const hasNewPdKey = settings.some((one) => one.role === 'pd' && isNewKey(runbook, one));
@@ -188,22 +188,22 @@ function configureTimeOf(runbook: Runbook, role: Role): 'first' | 'upgraded' | '
  * task can be split into two `parts`.
  */
 function configureTask(runbook: Runbook, role: Role): Task {
-  const { difference, cluster } = runbook;
+  const { difference, described } = runbook;
   const roleSettings = difference.settings.filter((one) => one.role === role);
   // `early` settings change before the upgrade, and `late` ones after it. On Kubernetes the late patch rewrites the
   // whole configuration anyway, so the early patch only drops obsolete keys.
   const early = roleSettings.filter((one) =>
-    cluster.isKubernetes ? isObsoleteKey(difference, one) : !isNewKey(runbook, one),
+    described.isKubernetes ? isObsoleteKey(difference, one) : !isNewKey(runbook, one),
   );
   const late = roleSettings.filter((one) => !early.includes(one));
   const name = `configure ${role}`;
   const wholeTask = { name, run: () => addServerSettingsStep(runbook, role) };
   if (early.length === 0 || !late.some((one) => isNewKey(runbook, one))) return wholeTask;
   const earlyDifference = () =>
-    cluster.isKubernetes
+    described.isKubernetes
       ? onlyDropping(difference, early, runbook.state.objects)
       : { ...difference, settings: early };
-  if (cluster.isKubernetes && earlyDifference().manifests.length === 0) return wholeTask;
+  if (described.isKubernetes && earlyDifference().manifests.length === 0) return wholeTask;
   return {
     ...wholeTask,
     parts: [

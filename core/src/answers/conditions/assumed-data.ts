@@ -12,8 +12,8 @@ const messages = {
 };
 
 /** Returns a clause such as `assuming 5.4 TB on disk, 60 % full`, or undefined if the amount of data is known. */
-export function assumedData(cluster: Description): Message | undefined {
-  const { data, demand } = withAssumedData(cluster);
+export function assumedData(described: Description): Message | undefined {
+  const { data, demand } = withAssumedData(described);
   if (data.assumedFill === undefined) return undefined;
   const bytes = data.regions * data.copyBytes * Math.max(1, demand.subject.copies);
   return message(messages.clause, {

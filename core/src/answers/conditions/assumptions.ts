@@ -100,32 +100,40 @@ export function assumedFacts({ standings, assumedLeaving }: Description, ...fact
 const unnamedZonesAssumption = shown('zones:unnamed', messages.threeZones, ['sites']);
 
 /** Returns the assumptions about where the copies are and which of them are available. */
-export function quorumAssumptions(cluster: Description): Assumption[] {
+export function quorumAssumptions(described: Description): Assumption[] {
   return [
-    ...(cluster.hasUnnamedZones ? [unnamedZonesAssumption] : []),
-    ...assumedFacts(cluster, 'replicas', 'policies', 'storeStates', 'storeLabels', 'locationLabels', 'rules'),
-    ...ownNodeAssumptions(cluster, 'tikv'),
+    ...(described.hasUnnamedZones ? [unnamedZonesAssumption] : []),
+    ...assumedFacts(
+      described,
+      'replicas',
+      'policies',
+      'storeStates',
+      'storeLabels',
+      'locationLabels',
+      'rules',
+    ),
+    ...ownNodeAssumptions(described, 'tikv'),
   ];
 }
 
-export function pdAssumptions(cluster: Description): Assumption[] {
-  return [...assumedFacts(cluster, 'memberStates'), ...ownNodeAssumptions(cluster, 'pd')];
+export function pdAssumptions(described: Description): Assumption[] {
+  return [...assumedFacts(described, 'memberStates'), ...ownNodeAssumptions(described, 'pd')];
 }
 
 /**
  * Returns the assumptions about TiDB. If a cluster needs TiDB but its files list no TiDB server, it is assumed to
  * have a server that stays up.
  */
-export function tidbAssumptions(cluster: Description): Assumption[] {
-  if (cluster.demand.subject.isTikvAlone) return [];
-  const isListed = cluster.nodes.some(({ role }) => role === 'tidb');
-  const source = cluster.isKubernetes ? podsSource : factSources.serverStates;
+export function tidbAssumptions(described: Description): Assumption[] {
+  if (described.demand.subject.isTikvAlone) return [];
+  const isListed = described.nodes.some(({ role }) => role === 'tidb');
+  const source = described.isKubernetes ? podsSource : factSources.serverStates;
   const stateAssumptions = isListed
-    ? assumedFacts(cluster, 'serverStates')
+    ? assumedFacts(described, 'serverStates')
     : [shown('tidb:unlisted', messages.noTidb, [source])];
   return [
     ...stateAssumptions.map((assumption) => ({ ...assumption, sources: [source] })),
-    ...ownNodeAssumptions(cluster, 'tidb'),
+    ...ownNodeAssumptions(described, 'tidb'),
   ];
 }
 
@@ -133,12 +141,12 @@ export function tidbAssumptions(cluster: Description): Assumption[] {
  * Returns the assumption that each Pod of a role has its own Node. Empty if the files name the Nodes, or if the Pods'
  * scheduling rules keep them apart.
  */
-function ownNodeAssumptions(cluster: Description, role: Role): Assumption[] {
+function ownNodeAssumptions(described: Description, role: Role): Assumption[] {
   // A Pod whose Node is unknown has the placeholder machine `pod ID`.
   const mayShare = () =>
-    cluster.nodes.some((node) => node.role === role && node.machine === `pod ${node.id}`) &&
-    !mustPodsBeApart(cluster, role);
-  const template = cluster.crowdings?.length ? messages.guessedNodes : mayShare() && messages.ownNodes;
+    described.nodes.some((node) => node.role === role && node.machine === `pod ${node.id}`) &&
+    !mustPodsBeApart(described, role);
+  const template = described.crowdings?.length ? messages.guessedNodes : mayShare() && messages.ownNodes;
   return template ? [shown('pods:nodes', template, [podsSource])] : [];
 }
 
@@ -165,12 +173,12 @@ export function scaleInAssumptions(today: Description, removed: readonly Instanc
 }
 
 /** Returns the assumption about the sites of the nodes of these roles, for which no file gives one. */
-export function siteAssumption(cluster: Description, roles: readonly Role[]): Assumption {
-  const { facts, sites } = cluster.network;
+export function siteAssumption(described: Description, roles: readonly Role[]): Assumption {
+  const { facts, sites } = described.network;
   const unplaced = roles.filter((role) =>
     facts.nodes.some((node) => node.role === role && sites.of(node).length > 1),
   );
-  const guessed = cluster.hasUnnamedZones ? unnamedZonesAssumption : locationAssumption(cluster);
+  const guessed = described.hasUnnamedZones ? unnamedZonesAssumption : locationAssumption(described);
   if (unplaced.length === 0) return guessed;
   return shown('zones:sites', messages.anySite, guessed.sources, { roles: listOf(unplaced.map(roleName)) });
 }
@@ -185,8 +193,8 @@ export function locationAssumption({ isKubernetes, nodes }: Description): Assump
  * Returns the assumption that the surviving nodes can carry the load, for the roles whose CPU use is unknown.
  * `services` has, for each loss, the fraction of the TiDB and TiFlash nodes that survive.
  */
-export function loadAssumption(cluster: Description, services: readonly Service[]): Assumption[] {
-  const roles = rolesWithUnknownCpu(cluster).filter((role) => {
+export function loadAssumption(described: Description, services: readonly Service[]): Assumption[] {
+  const roles = rolesWithUnknownCpu(described).filter((role) => {
     if (role !== 'tidb' && role !== 'tiflash') return true;
     // Leave the role out if it is lost only as a whole, because then no survivor takes over load.
     const sharesAfterLosses = services.map((service) => service[role] ?? 1).filter((share) => share < 1);

@@ -110,18 +110,18 @@ const messages = {
  * `warning` if service continues, but PD cannot repair or little capacity is left. Placement rules may forbid
  * rebuilding a copy outside the failed zone or machine; that does not count as a breach.
  */
-export function breachesOf(cluster: Description, after: AfterLoss): Breach[] {
+export function breachesOf(described: Description, after: AfterLoss): Breach[] {
   const { repair } = after;
-  const breaches = breachesBeforeRepair(cluster, after);
+  const breaches = breachesBeforeRepair(described, after);
   return repair === undefined ? breaches : [...breaches, { what: 'repair', ...repairBreach(repair) }];
 }
 
 /** Works like `breachesOf`, without the condition `repair`. That one is slow to judge, and never fails. */
-export function breachesBeforeRepair(cluster: Description, after: AfterLoss): Breach[] {
+export function breachesBeforeRepair(described: Description, after: AfterLoss): Breach[] {
   const breaches = {
     quorums: quorumBreach(after.quorums),
     ...serviceBreaches(after),
-    load: loadBreach(cluster, after.load),
+    load: loadBreach(described, after.load),
     repair: undefined,
   } satisfies Record<LossCondition, BreachDetails | undefined>;
   return lossConditions.flatMap((what) => {
@@ -227,7 +227,7 @@ function serviceBreaches({ service, tiflash }: AfterLoss) {
 }
 
 function loadBreach(
-  cluster: Description,
+  described: Description,
   { busy, possiblyOverloadedRoles }: LoadAfter,
 ): BreachDetails | undefined {
   // The busiest resource comes first. `at` is its utilization, where 1 means fully used.
@@ -242,7 +242,7 @@ function loadBreach(
   if (guessed?.status === 'unknown') return guessed;
   if (possiblyOverloadedRoles.length > 0)
     return details('unknown', 'overload', unknownLocationMessage(possiblyOverloadedRoles));
-  if (mayBeOverloaded(cluster)) return details('unknown', 'unknown-cores', message(messages.cores), 0);
+  if (mayBeOverloaded(described)) return details('unknown', 'unknown-cores', message(messages.cores), 0);
   const isBusy = worst !== undefined && isBeyond(worst.at, busyShare);
   return isBusy && worst.at >= (guessed?.amount ?? 0)
     ? details('warning', 'busy', overloadMessage(worst), worst.at)

@@ -21,8 +21,8 @@ const messages = {
  * Returns the condition `disk-speed`. Its status is unknown if an ordinary SSD would be too slow, and otherwise it
  * holds. Returns undefined if the plan gives both IOPS and bandwidth, or gives no load.
  */
-export function unknownSpeedCheck(cluster: Description, months: number): Check | undefined {
-  const needs = speedNeedsOf(cluster, months);
+export function unknownSpeedCheck(described: Description, months: number): Check | undefined {
+  const needs = speedNeedsOf(described, months);
   if (needs.length === 0) return undefined;
   return {
     what: 'disk-speed',
@@ -37,8 +37,8 @@ export function unknownSpeedCheck(cluster: Description, months: number): Check |
 }
 
 /** Returns a note with the disk speed to buy, or no note if even the slowest SSD is fast enough. `fact` lacks its advice. */
-export function speedNotes(cluster: Description, months: number): { texts: Message[]; fact?: Message } {
-  const needs = speedNeedsOf(cluster, months);
+export function speedNotes(described: Description, months: number): { texts: Message[]; fact?: Message } {
+  const needs = speedNeedsOf(described, months);
   if (needs.every(({ key, needed }) => needed <= slowestSsd[key])) return { texts: [] };
   const args = { speed: speedText(needs), keys: listOf(needs.map(({ key }) => `\`${key}\``)) };
   return { texts: [message(messages.note, args)], fact: message(messages.fact, args) };

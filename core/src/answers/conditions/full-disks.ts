@@ -24,27 +24,27 @@ const messages = {
 };
 
 /** Returns the trouble if the data does not fit, if TiKV refuses all writes, or if its reserve alone fills its disks. */
-export function fullDisksTrouble(cluster: Description): Trouble | undefined {
+export function fullDisksTrouble(described: Description): Trouble | undefined {
   // A dump shows the real free space.
-  const reserve = cluster.dumps.includes('store') ? undefined : reserveShortageOf(cluster);
-  const certain = writeRefusalOf(cluster) ?? (isOverfull(cluster) && message(messages.overfull));
+  const reserve = described.dumps.includes('store') ? undefined : reserveShortageOf(described);
+  const certain = writeRefusalOf(described) ?? (isOverfull(described) && message(messages.overfull));
   if (certain) return { ...trouble('failed', certain), weight: Number.POSITIVE_INFINITY };
   if (reserve === undefined || reserve.mayBeLarger) return undefined;
-  return trouble(cluster.demand.subject.workload.knowsData ? 'failed' : 'unknown', reserve.headline);
+  return trouble(described.demand.subject.workload.knowsData ? 'failed' : 'unknown', reserve.headline);
 }
 
 /** Says that TiKV refuses all writes, if it does. The text serves as a headline and as a clause. */
-export function writeRefusalOf(cluster: Description): Message | undefined {
-  const stop = writeStopOf(cluster);
+export function writeRefusalOf(described: Description): Message | undefined {
+  const stop = writeStopOf(described);
   return stop && message(messages.refusing, { share: printShare(Math.min(1, stop.fill)) });
 }
 
 /** Returns a failure if any store refuses writes. The others may still form the quorums. */
-export function refusalTrouble(cluster: Description): Trouble | undefined {
-  const refusing = diskFills(cluster).filter(({ state }) => state === 'refusing');
+export function refusalTrouble(described: Description): Trouble | undefined {
+  const refusing = diskFills(described).filter(({ state }) => state === 'refusing');
   const last = refusing.at(-1);
   if (last === undefined) return undefined;
   const args = { store: last.node.id, count: refusing.length, share: printShare(Math.min(1, last.fill)) };
   const some = message(refusing.length === 1 ? messages.some : messages.several, args);
-  return trouble('failed', writeRefusalOf(cluster) ?? some);
+  return trouble('failed', writeRefusalOf(described) ?? some);
 }

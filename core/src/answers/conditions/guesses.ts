@@ -62,8 +62,8 @@ function argumentsOf(load: GuessedLoad) {
 }
 
 /** Returns how to measure a load. A cluster that does not exist yet has nothing to read. */
-export function adviceToMeasure(cluster: Description, load: GuessedLoad, length?: 'short'): Message {
-  const isNew = isNewCluster(cluster);
+export function adviceToMeasure(described: Description, load: GuessedLoad, length?: 'short'): Message {
+  const isNew = isNewCluster(described);
   if (load === 'other-files') return message(isNew ? advice.newFiles : advice.files, argumentsOf(load));
   const template = isNew ? advice.newCpu : advice.cpu;
   return message(length ? template.short : template, argumentsOf(load));
@@ -71,13 +71,13 @@ export function adviceToMeasure(cluster: Description, load: GuessedLoad, length?
 
 /** Returns what an answer says below its headline: which load is guessed, and how to measure it. */
 export function guessNoteOf(
-  cluster: Description,
+  described: Description,
   { load, low, high }: Guess & Partial<GuessedOverload>,
 ): Unrendered<GuessNote> {
   const args = argumentsOf(load);
   const sentence =
     load === 'other-files'
-      ? filesSentence(cluster)
+      ? filesSentence(described)
       : low === undefined || high === undefined
         ? message(messages.cpu, args)
         : message(messages.cpuRange, {
@@ -85,28 +85,28 @@ export function guessNoteOf(
             low: printShare(low, 'rough'),
             high: printShare(high, 'rough'),
           });
-  return { load, sentence, advice: adviceToMeasure(cluster, load), key: args.key };
+  return { load, sentence, advice: adviceToMeasure(described, load), key: args.key };
 }
 
 /** Returns that note if TiKV's disks are low on space, but only with guessed files. */
-export function guessedFullDisks(cluster: Description): Unrendered<GuessNote> | undefined {
-  const full = diskFills(cluster).filter(({ node, state }) => node.role === 'tikv' && state !== 'fine');
+export function guessedFullDisks(described: Description): Unrendered<GuessNote> | undefined {
+  const full = diskFills(described).filter(({ node, state }) => node.role === 'tikv' && state !== 'fine');
   const isGuess = full.length > 0 && full.every(({ withoutGuess }) => withoutGuess !== undefined);
-  return isGuess ? guessNoteOf(cluster, { load: 'other-files' }) : undefined;
+  return isGuess ? guessNoteOf(described, { load: 'other-files' }) : undefined;
 }
 
-function filesSentence(cluster: Description): Message {
-  const disks = [...storeDisks(cluster).values()];
+function filesSentence(described: Description): Message {
+  const disks = [...storeDisks(described).values()];
   const most = Math.max(...disks.map(({ otherBytes, sharedBy }) => otherBytes * sharedBy.length));
-  const [bytes, fill] = [printBytes(most, 'decimal', 'rough'), fillWithoutGuess(cluster)];
+  const [bytes, fill] = [printBytes(most, 'decimal', 'rough'), fillWithoutGuess(described)];
   return fill === undefined
     ? message(messages.files, { bytes })
     : message(messages.stated, { bytes, fill: printShare(fill, 'rough') });
 }
 
 /** Returns the `sentence`, followed by the guess that it rests on and by the advice to measure it. */
-export function withGuessNamed(cluster: Description, guess: Guess | undefined, sentence: Message): Message {
-  const note = guess && guessNoteOf(cluster, guess);
+export function withGuessNamed(described: Description, guess: Guess | undefined, sentence: Message): Message {
+  const note = guess && guessNoteOf(described, guess);
   return note ? paragraph([sentence, note.sentence, note.advice]) : sentence;
 }
 
@@ -123,7 +123,7 @@ export function clauseOf(headline: Wording): Message {
 }
 
 /** Returns the trouble of a shortage that vanishes at the low end. Its headlines name the guess before their own claim. */
-export function guessedTrouble(cluster: Description, guess: Guess, unproved: Trouble): Trouble {
+export function guessedTrouble(described: Description, guess: Guess, unproved: Trouble): Trouble {
   const args = argumentsOf(guess.load);
   const [withClaim, alone] =
     guess.load === 'other-files'
@@ -138,7 +138,7 @@ export function guessedTrouble(cluster: Description, guess: Guess, unproved: Tro
       ...unproved.headlines.map((claim) => message(withClaim, { ...args, claim: clauseOf(claim) })),
       message(alone, args),
     ],
-    guess: guessNoteOf(cluster, guess),
+    guess: guessNoteOf(described, guess),
   };
 }
 
@@ -147,13 +147,13 @@ export function guessedTrouble(cluster: Description, guess: Guess, unproved: Tro
  * judged only if the middle is short.
  */
 export function judgedByStanding(
-  cluster: Description,
+  described: Description,
   [resource, scope]: readonly [Resource, string],
-  judge: (cluster: Description) => Trouble | undefined,
+  judge: (described: Description) => Trouble | undefined,
 ): Trouble | undefined {
-  const found = judge(cluster);
-  const load = found && found.status !== 'unknown' ? guessedLoadIn(cluster, resource, scope) : undefined;
+  const found = judge(described);
+  const load = found && found.status !== 'unknown' ? guessedLoadIn(described, resource, scope) : undefined;
   if (found === undefined || load === undefined) return found;
-  const isProved = !isWorse(found.status, judge(atLowEnd(cluster))?.status ?? 'ok');
-  return isProved ? found : guessedTrouble(cluster, guessOf(cluster, load), found);
+  const isProved = !isWorse(found.status, judge(atLowEnd(described))?.status ?? 'ok');
+  return isProved ? found : guessedTrouble(described, guessOf(described, load), found);
 }

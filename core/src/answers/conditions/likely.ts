@@ -43,16 +43,16 @@ export interface LikelyOutcome {
  * or if one stays unknown even with the guessed zones.
  */
 export function likelyOutcomeOf(
-  cluster: Description,
+  described: Description,
   losses: readonly AfterLoss[],
 ): LikelyOutcome | undefined {
   // `likely()` recomputes a loss with the guessed zones. It is absent if no zone is guessed.
   if (!losses.some(({ likely }) => likely)) return undefined;
-  const undecidedLosses = losses.filter((after) => breachesBeforeRepair(cluster, after).some(isOpen));
+  const undecidedLosses = losses.filter((after) => breachesBeforeRepair(described, after).some(isOpen));
   if (!undecidedLosses.every(({ likely }) => likely)) return undefined;
   const likelyStates = undecidedLosses.flatMap(({ likely }) => likely?.() ?? []);
   const [worst] = likelyStates
-    .flatMap(({ after, paths }) => breachesOf(cluster, after).map((breach) => ({ breach, paths })))
+    .flatMap(({ after, paths }) => breachesOf(described, after).map((breach) => ({ breach, paths })))
     .sort((a, b) => worstBreachFirst(a.breach, b.breach));
   const staysUnknown = worst !== undefined && isOpen(worst.breach) && worst.breach.what !== 'repair';
   if (likelyStates[0] === undefined || staysUnknown) return undefined;

@@ -48,27 +48,27 @@ const limits = {
  * Disks of unknown speed are judged only `speedMonths` ahead, because stores will be added by then.
  */
 export function limitChecks(
-  cluster: Description,
+  described: Description,
   months: number,
   speedMonths = months,
   today?: string,
 ): Check[] {
-  if (cluster.demand.subject.plan === undefined) return [];
-  const checkOf = (what: keyof typeof limits, one = cluster) =>
+  if (described.demand.subject.plan === undefined) return [];
+  const checkOf = (what: keyof typeof limits, one = described) =>
     modelledLimitCheck(one, what, limits[what], months, today);
   const cpuCheckOf = (what: 'tidb-cpu' | 'pd-load') => {
     const check = checkOf(what);
-    const troubleIn = (one: Description) => (one === cluster ? check : checkOf(what, one))?.trouble;
-    return check && { ...check, trouble: judgedByStanding(cluster, ['cpu', 'tidb'], troubleIn) };
+    const troubleIn = (one: Description) => (one === described ? check : checkOf(what, one))?.trouble;
+    return check && { ...check, trouble: judgedByStanding(described, ['cpu', 'tidb'], troubleIn) };
   };
   return [
-    hotRegionCheck(cluster, months, today),
-    diskSpeedCheck(cluster, months, speedMonths, today),
+    hotRegionCheck(described, months, today),
+    diskSpeedCheck(described, months, speedMonths, today),
     cpuCheckOf('tidb-cpu'),
     checkOf('network'),
-    busyLinkCheck(cluster.demand),
+    busyLinkCheck(described.demand),
     cpuCheckOf('pd-load'),
-    machinesCheck(cluster),
+    machinesCheck(described),
   ].filter((check) => check !== undefined);
 }
 
@@ -77,13 +77,13 @@ export function limitChecks(
  * because a plan may give only IOPS or only bandwidth.
  */
 export function diskSpeedCheck(
-  cluster: Description,
+  described: Description,
   months: number,
   speedMonths: number,
   today?: string,
 ): Check | undefined {
-  const known = modelledLimitCheck(cluster, 'disk-speed', limits['disk-speed'], months, today);
-  const unknown = unknownSpeedCheck(cluster, speedMonths);
+  const known = modelledLimitCheck(described, 'disk-speed', limits['disk-speed'], months, today);
+  const unknown = unknownSpeedCheck(described, speedMonths);
   if (known === undefined || unknown === undefined) return known ?? unknown;
   return {
     ...unknown,
@@ -93,13 +93,13 @@ export function diskSpeedCheck(
 
 /** Returns the condition for one of `limits`, or undefined if the plan has no such load. `what` is its name. */
 function modelledLimitCheck(
-  cluster: Description,
+  described: Description,
   what: keyof typeof limits,
   isOfLimit: WorkFilter,
   months: number,
   today: string | undefined,
 ): Check | undefined {
-  const { demand } = cluster;
+  const { demand } = described;
   if (!demand.works.some(isOfLimit)) return undefined;
   // Reduce the demand to the resources of this limit. Keep all components, because they can share machines. Keep disk
   // space too, because it decides where the copies are.
@@ -109,7 +109,7 @@ function modelledLimitCheck(
   ]);
   const reducedDemand = { ...demand, works: demand.works.filter(({ resource }) => resources.has(resource)) };
   const worstExcessIn = (month: number) =>
-    usagesAllUp(placedFleetOf(cluster), reducedDemand, { month, end: 'mid' })
+    usagesAllUp(placedFleetOf(described), reducedDemand, { month, end: 'mid' })
       .filter((usage) => isOfLimit(usage) && isBeyond(usage.use, usage.limit))
       .sort((a, b) => b.use - a.use)[0];
   // Find the first month in which the limit is exceeded.

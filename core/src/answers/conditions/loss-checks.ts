@@ -79,12 +79,12 @@ export interface WordedLoss {
  * Returns one condition for each part of the cluster that a loss can break. The worst loss decides each condition.
  * `rests` has the assumptions that the condition rests on.
  */
-export function lossChecks(cluster: Description, losses: readonly WordedLoss[]): Check[] {
+export function lossChecks(described: Description, losses: readonly WordedLoss[]): Check[] {
   const weightOf = ({ status }: Breach, { weight = 0 }: WordedLoss) => (status === 'failed' ? weight : 0);
   // Sort all breaches, the worst first. Between two breaches of the same status, the higher weight comes first.
   const rankedBreaches = losses
     .flatMap((loss) =>
-      breachesOf(cluster, loss.after).map((breach) => ({ loss, breach, weight: weightOf(breach, loss) })),
+      breachesOf(described, loss.after).map((breach) => ({ loss, breach, weight: weightOf(breach, loss) })),
     )
     .sort(
       (a, b) =>
@@ -93,31 +93,32 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
     );
   // The outcome of the losses if the unknown zones are guessed from the subnets.
   const likelyOutcome = likelyOutcomeOf(
-    cluster,
+    described,
     losses.map(({ after }) => after),
   );
   const appliesToCluster = (what: LossCondition) =>
-    (what !== 'tiflash' && what !== 'tiproxy') || cluster.nodes.some(({ role }) => role === what);
+    (what !== 'tiflash' && what !== 'tiproxy') || described.nodes.some(({ role }) => role === what);
   // The stores' labels tell which machines fail together, so they can turn every condition round.
   const labelAssumptions =
-    cluster.standings.storeLabels === 'unknown' ? [{ sources: [factSources.storeLabels] }] : [];
+    described.standings.storeLabels === 'unknown' ? [{ sources: [factSources.storeLabels] }] : [];
   return lossConditions.filter(appliesToCluster).map((what) => {
     const conditionBreaches = rankedBreaches.filter(({ breach }) => breach.what === what);
     const unknownBreach = conditionBreaches.find(({ breach }) => isOpen(breach))?.breach;
     // For an unknown breach, name the plan key that would decide it.
     const missingFact =
       unknownBreach &&
-      (unknownBreach.cause === 'unknown-cores' ? { sources: ['hardware'] } : locationAssumption(cluster));
+      (unknownBreach.cause === 'unknown-cores' ? { sources: ['hardware'] } : locationAssumption(described));
     const rests = [
       ...(missingFact && what !== 'quorums' && what !== 'repair' ? [missingFact] : []),
-      ...lossAssumptions(cluster, what, losses),
+      ...lossAssumptions(described, what, losses),
       ...labelAssumptions,
     ];
     const [worst] = conditionBreaches;
     // A repair that has already left its zone is more urgent than one that may lack room.
-    const overflowed = what === 'repair' && worst?.breach.cause !== 'repair-off' && overflowedZoneOf(cluster);
+    const overflowed =
+      what === 'repair' && worst?.breach.cause !== 'repair-off' && overflowedZoneOf(described);
     if (overflowed) return { what, rests, trouble: trouble('warning', overflowed.headline) };
-    const fullDisks = what === 'load' && fullDisksTrouble(cluster);
+    const fullDisks = what === 'load' && fullDisksTrouble(described);
     // If the disks stop the writes even without a loss, the headline says that instead of blaming the loss.
     if (fullDisks && !isWorse(worst?.breach.status ?? 'ok', fullDisks.status))
       return { what, rests, trouble: fullDisks };
@@ -148,7 +149,7 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
         status: breach.status,
         headlines,
         weight: isBusy ? -1 : isOutage(breach) && !isOutdone ? weight : 0,
-        guess: breach.guess && guessNoteOf(cluster, breach.guess),
+        guess: breach.guess && guessNoteOf(described, breach.guess),
       },
     };
   });
@@ -177,32 +178,32 @@ function headlinesOf(breach: Breach, { survives, breaks }: WordedLoss): readonly
 
 /** Returns the assumptions on which one condition rests for these losses. */
 export function lossAssumptions(
-  cluster: Description,
+  described: Description,
   what: LossCondition,
   losses: readonly Pick<WordedLoss, 'after'>[],
 ): Assumption[] {
   switch (what) {
     case 'quorums':
-      return quorumAssumptions(cluster);
+      return quorumAssumptions(described);
     case 'pd':
-      return pdAssumptions(cluster);
+      return pdAssumptions(described);
     case 'tidb':
-      return tidbAssumptions(cluster);
+      return tidbAssumptions(described);
     case 'tiproxy':
       return [];
     case 'tiflash':
       return tiflashAssumptions(
-        cluster,
+        described,
         losses.map(({ after }) => after.tiflash),
       );
     case 'load':
       return loadAssumption(
-        cluster,
+        described,
         losses.map(({ after }) => after.service),
       );
     case 'repair': {
-      const { plan } = cluster.demand.subject;
-      if (keepsRepairRoom(plan)) return roomAssumptions(cluster);
+      const { plan } = described.demand.subject;
+      if (keepsRepairRoom(plan)) return roomAssumptions(described);
       const key = plan?.objectives.rebuild?.unit === 'nothing' ? 'objectives.rebuild' : 'objectives.repair';
       return [{ sources: [key], shown: { topic: 'repair:replaced', text: message(messages.replaced) } }];
     }

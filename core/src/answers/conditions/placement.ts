@@ -21,15 +21,15 @@ export const threeZones = tr('the Nodes are in three zones');
  * copies.
  */
 export function placementProviso(
-  cluster: Description,
+  described: Description,
   storeCount: number,
   level: string,
 ): Message | undefined {
-  const { standings } = cluster;
-  const suspect = suspectProviso(cluster, [level]);
+  const { standings } = described;
+  const suspect = suspectProviso(described, [level]);
   if (suspect !== undefined) return suspect;
-  if (restsOnUnnamedZones(cluster, storeCount, level)) return message(threeZones);
-  const ofNodes = nodeProviso(cluster, level);
+  if (restsOnUnnamedZones(described, storeCount, level)) return message(threeZones);
+  const ofNodes = nodeProviso(described, level);
   if (ofNodes !== undefined) return ofNodes;
   if (storeCount < 2) return undefined;
   if (standings.storeLabels === 'unknown') return message(messages.storeLabels);

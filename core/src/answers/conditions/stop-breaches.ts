@@ -51,15 +51,15 @@ const messages = {
  * Returns the breaches, the worst first. `logFillsAt` is the lowest estimate of the writes at which the log that the other
  * stores keep fills a disk.
  */
-export function stopBreachesOf(cluster: Description, stop: AfterStop, logFillsAt?: End): StopBreach[] {
+export function stopBreachesOf(described: Description, stop: AfterStop, logFillsAt?: End): StopBreach[] {
   const { loss, leavesSync, pinsLeaders, companions } = stop;
   // The stopped stores keep their data.
-  const ofLoss = breachesBeforeRepair(cluster, withFields(loss, { quorums: { ...loss.quorums, lost: 0 } }))
+  const ofLoss = breachesBeforeRepair(described, withFields(loss, { quorums: { ...loss.quorums, lost: 0 } }))
     // The verdict names an unchecked load among its assumptions.
     .filter(({ cause }) => cause !== 'unknown-cores')
     .map((breach) => ({ ...breach, status: plannedStatusOf(breach) }))
     .sort((a, b) => Number(isOutage(b)) - Number(isOutage(a)));
-  const refusal = writeRefusalOf(cluster);
+  const refusal = writeRefusalOf(described);
   const warning = (what: ConditionName, template: Template, applies: boolean): StopBreach[] =>
     applies ? [{ what, status: 'warning', why: message(template) }] : [];
   const stopsChangefeeds = companions.some(({ role, takeOver }) => role === 'ticdc' && takeOver.length === 0);
@@ -88,10 +88,10 @@ function plannedStatusOf({ what, status, guess }: Breach): Breach['status'] {
 }
 
 /** Returns the busy resources whose use is measured or stated, with the used fraction of each. */
-export function statedLoadsOf(cluster: Description, { loss }: AfterStop): Map<string, number> {
+export function statedLoadsOf(described: Description, { loss }: AfterStop): Map<string, number> {
   const loads = new Map<string, number>();
   for (const { scope, component = scope, resource, at, guess } of loss.load.busy) {
-    if (guess || resource === 'disk-space' || guessedLoadIn(cluster, resource, component)) continue;
+    if (guess || resource === 'disk-space' || guessedLoadIn(described, resource, component)) continue;
     // The busiest machine has its address as the scope, and it is another one in each stop.
     const key = `${component.includes('=') ? 'machine' : component} ${resource}`;
     loads.set(key, Math.max(at, loads.get(key) ?? 0));

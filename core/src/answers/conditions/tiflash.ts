@@ -27,7 +27,7 @@ const keptApart = [
  * location labels.
  */
 export function tiflashAfter(
-  cluster: Description,
+  described: Description,
   nodes: readonly Node[],
   lost: ReadonlySet<Node>,
   possiblyLost: ReadonlySet<Node>,
@@ -39,15 +39,15 @@ export function tiflashAfter(
   if (failedDomains.some(isBucket)) return 'fails';
   const certainlyLost = nodes.filter((node) => lost.has(node));
   const lostAtWorst = nodes.filter((node) => lost.has(node) || possiblyLost.has(node));
-  const replicaSettings = knownReplicas(cluster) ?? [
-    { count: defaultTiflashReplicas, locationLabels: cluster.levels },
+  const replicaSettings = knownReplicas(described) ?? [
+    { count: defaultTiflashReplicas, locationLabels: described.levels },
   ];
   if (replicaSettings.some((replicas) => stopsQueries(nodes, certainlyLost, replicas))) return 'fails';
   if (replicaSettings.some((replicas) => stopsQueries(nodes, lostAtWorst, replicas))) return 'unknown';
   // For some tables, no file gives the location labels, so the tests above used assumed labels. To see whether the
   // answer depends on that assumption, test again without labels. `unlabelledReplicas` is the lowest replica count of
   // those tables.
-  const count = cluster.unlabelledReplicas;
+  const count = described.unlabelledReplicas;
   return count !== undefined && stopsQueries(nodes, lostAtWorst, { count, locationLabels: [] })
     ? 'if-apart'
     : 'serves';
@@ -60,11 +60,11 @@ export function worstTiflash(states: readonly AfterLoss['tiflash'][]): AfterLoss
 
 /** Returns the assumptions of `tiflashAfter`. `states` has that function's result for each loss. */
 export function tiflashAssumptions(
-  cluster: Description,
+  described: Description,
   states: readonly AfterLoss['tiflash'][],
 ): Assumption[] {
   return [
-    ...(knownReplicas(cluster) === undefined
+    ...(knownReplicas(described) === undefined
       ? [{ sources: ['workload.tables[].tiflash', factSources.rules] }]
       : []),
     ...(states.includes('if-apart')
@@ -75,14 +75,14 @@ export function tiflashAssumptions(
           },
         ]
       : []),
-    ...assumedFacts(cluster, 'storeStates'),
+    ...assumedFacts(described, 'storeStates'),
   ];
 }
 
 /** Returns true if a table has one TiFlash replica, although there is a store for a second. */
-export function lacksSecondReplica(cluster: Description): boolean {
-  const stores = cluster.stores.filter(({ node }) => node.role === 'tiflash');
-  return stores.length > 1 && knownReplicas(cluster)?.some(({ count }) => count === 1) === true;
+export function lacksSecondReplica(described: Description): boolean {
+  const stores = described.stores.filter(({ node }) => node.role === 'tiflash');
+  return stores.length > 1 && knownReplicas(described)?.some(({ count }) => count === 1) === true;
 }
 
 /** Returns the TiFlash replicas from PD's rules, or else from the plan's tables. Undefined if neither has any. */

@@ -36,24 +36,24 @@ const messages = {
  */
 export function withUnknownLoad(
   outcome: Unrendered<AnswerOutcome>,
-  cluster: Description,
+  described: Description,
 ): Unrendered<AnswerOutcome> {
   if (outcome.status !== 'ok') return outcome;
-  const { demand } = cluster;
+  const { demand } = described;
   const isUnsized = (component: 'tiflash' | 'tiflash-compute' | 'ticdc') =>
     instancesOf(demand.subject.cluster, component).length > 0 && !knowsLoad(demand, component);
   // A schedule states how many Compute Nodes are needed.
   const hasSchedule = (demand.subject.plan?.computeNodes.length ?? 0) > 0;
   const doesDataFit = () =>
     judgedDiskWorkOf(demand, 'tikv') &&
-    budgetsOf(cluster, 0).some(({ resource, neededBytes }) => resource === 's3' && neededBytes.mid > 0);
+    budgetsOf(described, 0).some(({ resource, neededBytes }) => resource === 's3' && neededBytes.mid > 0);
   if (isUnsized('tiflash') || (isUnsized('tiflash-compute') && !hasSchedule))
     return withCheck(outcome, {
       what: 'tiflash-load',
       trouble: trouble('unknown', message(doesDataFit() ? messages.compute : messages.tiflash)),
       rests: [{ sources: ['workload.analytics', 'observed.tiflashCpu'] }],
     });
-  const servers = serversWithoutLoad(cluster);
+  const servers = serversWithoutLoad(described);
   if (servers.length > 0) {
     const template = judgedDiskWorkOf(demand, 'tikv') ? messages.queries : messages.queries.short;
     return withCheck(outcome, {
@@ -62,16 +62,16 @@ export function withUnknownLoad(
       rests: [{ sources: ['workload.qps'] }],
     });
   }
-  const roles = [...rolesWithUnknownCpu(cluster), ...(['ticdc'] as const).filter(isUnsized)];
+  const roles = [...rolesWithUnknownCpu(described), ...(['ticdc'] as const).filter(isUnsized)];
   if (roles.length === 0) return outcome;
   const unchecked = message(messages.unchecked, { names: namesOf(roles) });
   return withAssumption(outcome, { topic: 'load:assumed', text: unchecked });
 }
 
 /** Returns those of TiDB and TiKV for which the plan gives neither the queries nor the measured CPU. */
-export function serversWithoutLoad(cluster: Description): SizedRole[] {
-  const { workload, plan } = cluster.demand.subject;
-  return rolesWithUnknownCpu(cluster).filter(
+export function serversWithoutLoad(described: Description): SizedRole[] {
+  const { workload, plan } = described.demand.subject;
+  return rolesWithUnknownCpu(described).filter(
     (role) => (role === 'tidb' || role === 'tikv') && !workload.knowsQueries && !plan?.observed[`${role}Cpu`],
   );
 }

@@ -13,9 +13,9 @@ const messages = {
 };
 
 /** Returns the overload of TiDB's CPU if only the servers with these ids get queries, or undefined if there is none. */
-export function serverOverload(cluster: Description, used: ReadonlySet<string>): Overload | undefined {
-  const unused = new Set(cluster.nodes.filter(({ role, id }) => role === 'tidb' && !used.has(id)));
-  return loadAfter(cluster, unused, new Set()).busy.find(
+export function serverOverload(described: Description, used: ReadonlySet<string>): Overload | undefined {
+  const unused = new Set(described.nodes.filter(({ role, id }) => role === 'tidb' && !used.has(id)));
+  return loadAfter(described, unused, new Set()).busy.find(
     ({ scope, resource, at }) => scope === 'tidb' && resource === 'cpu' && at > 1,
   );
 }
@@ -27,16 +27,16 @@ export interface SitesOverload extends Overload {
 
 /** Returns the overload if the application uses only the TiDB at these sites. `name` stands for them all. */
 export function overloadAt(
-  cluster: Description,
+  described: Description,
   places: readonly SiteShare[],
   name?: string,
 ): SitesOverload | undefined {
-  const { facts, sites } = cluster.network;
+  const { facts, sites } = described.network;
   const servers = facts.nodes.filter(({ role }) => role === 'tidb');
   const names = places.map(({ site }) => site.name);
   const used = servers.filter((node) => sites.of(node).some((site) => names.includes(site.name)));
   const cpu =
-    used.length < servers.length ? serverOverload(cluster, new Set(used.map(({ id }) => id))) : undefined;
+    used.length < servers.length ? serverOverload(described, new Set(used.map(({ id }) => id))) : undefined;
   const args = cpu && { sites: name ?? listOf(names), share: printShare(cpu.at, 'rough') };
   return cpu && args && { ...cpu, sentence: message(messages.overloaded, args) };
 }
@@ -45,8 +45,8 @@ export function overloadAt(
  * Returns the overload that the waits imply. Without `workload.zone`, they are those of the TiDB beside restricted
  * leaders, and that guess holds only if those servers can carry the load.
  */
-export function besideOverload(cluster: Description): SitesOverload | undefined {
-  const { standing, places } = cluster.network.application;
-  const overload = standing === 'beside' ? overloadAt(cluster, places) : undefined;
+export function besideOverload(described: Description): SitesOverload | undefined {
+  const { standing, places } = described.network.application;
+  const overload = standing === 'beside' ? overloadAt(described, places) : undefined;
   return overload?.guess === undefined ? overload : undefined;
 }

@@ -15,13 +15,13 @@ import { tiflashAfter, worstTiflash } from '../conditions/tiflash';
 
 /** Returns TiFlash's state for the worst pair of a TiDB and a leader. `nodes` are all TiFlash nodes. */
 export function tiflashBehindCuts(
-  cluster: Description,
+  described: Description,
   nodes: readonly Node[],
   reach: Reach,
 ): AfterLoss['tiflash'] {
   if (nodes.length === 0 || reach.situation.cuts.length === 0) return 'serves';
   const stateIn = (one: Reach) =>
-    worstTiflash(lostSets(one, nodes).map((lost) => tiflashAfter(cluster, nodes, lost, new Set(), [])));
+    worstTiflash(lostSets(one, nodes).map((lost) => tiflashAfter(described, nodes, lost, new Set(), [])));
   const isGuessed =
     reach.uncertainRoles.some((role) => role !== 'pd') ||
     [...locatedIn(reach).values()].some(reach.places.isUncertain);

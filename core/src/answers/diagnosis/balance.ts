@@ -74,7 +74,7 @@ export function explainBalance(
   { balance, regionFilters }: BalanceSpec,
   regionsOrCanMove: RegionIndex | (() => boolean),
 ): BalanceExplanation {
-  const { view, storeById } = explainer.cluster;
+  const { view, storeById } = explainer.described;
   const moveKind = balance.resource === 'leader' ? { transferLeader: true } : { moveRegion: true };
   const filters = [storeStateFilter(moveKind), specialUseFilter()];
   // Leave TiFlash's stores out of the comparison, because copies never move between TiKV and TiFlash.
@@ -83,7 +83,7 @@ export function explainBalance(
   );
   if (tikvStores.length > 1 && tikvStores.every(({ regionCount }) => regionCount === 0))
     return { isIdle: true, sentence: message(messages.noSizes) };
-  if (tikvStores.length > 1 && !explainer.cluster.dumps.includes('store'))
+  if (tikvStores.length > 1 && !explainer.described.dumps.includes('store'))
     return { isIdle: true, sentence: message(messages.noStoreDump) };
   const score = (store: Store) => resourceScore(view.config, balance, store, 0);
   // The last argument of `selectStores` is only a label for PD's trace.
@@ -121,7 +121,7 @@ export function explainBalance(
     const sentence = message(isEqual ? messages.equalScores : messages.tolerated, args);
     return { isIdle: true, sentence: withCounts(sentence, tikvStores, balance) };
   }
-  const { levels } = explainer.cluster;
+  const { levels } = explainer.described;
   if (typeof regionsOrCanMove === 'function') {
     const isHeldByLocations = balance.resource === 'region' && levels.length > 0 && !regionsOrCanMove();
     const sentence = message(isHeldByLocations ? messages.heldByLocations : messages.uneven, {
@@ -135,7 +135,7 @@ export function explainBalance(
 }
 
 /** Returns a test for stores that can take a leader: the store has a follower, and a rule lets it lead. */
-function canLeadMore({ cluster: { rules } }: Explainer): (store: Store) => boolean {
+function canLeadMore({ described: { rules } }: Explainer): (store: Store) => boolean {
   return (store) => store.regionCount > store.leaderCount && mayLead(rules, store);
 }
 
@@ -157,7 +157,7 @@ function stuckMessageArgs(
   { id }: Store,
   { balance, regionFilters }: BalanceSpec,
 ) {
-  const { view, levels } = explainer.cluster;
+  const { view, levels } = explainer.described;
   const balancesLeaders = balance.resource === 'leader';
   const kinds = balancesLeaders ? (['leader'] as const) : (['leader', 'follower', 'learner'] as const);
   const regions = kinds.flatMap((kind) => index.on(id, kind, allKeys));

@@ -55,7 +55,7 @@ export function explainStoreChoice(
   }
   const peersOf = (rule: RuleTargets['rule']) =>
     fit?.ruleFits.find((ruleFit) => ruleFit.rule === rule)?.peers ?? region.peers;
-  const { maxReplicas } = explainer.cluster.view.config.replication;
+  const { maxReplicas } = explainer.described.view.config.replication;
   // Find the first rule that needs a new peer, as a replacement or because it has too few peers.
   const needyRule = targets.find(
     ({ rule, replaces }) => replaces !== undefined || peersOf(rule).length < (rule?.count ?? maxReplicas),

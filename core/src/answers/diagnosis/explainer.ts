@@ -13,11 +13,11 @@ import { stepMessage } from './messages/operators';
 import { refusalMessage } from './messages/refusals';
 
 export class Explainer {
-  constructor(readonly cluster: Description) {}
+  constructor(readonly described: Description) {}
 
   /** Returns a store's name, such as `10.0.1.1:20160`, or `store ID` for an unknown id. */
   readonly nameOf = (storeId: number): string =>
-    this.cluster.storeById.get(storeId)?.node.id ?? `store ${storeId}`;
+    this.described.storeById.get(storeId)?.node.id ?? `store ${storeId}`;
 
   store(id: number): StoreName {
     return { id, address: this.nameOf(id) };

@@ -50,42 +50,42 @@ export function findStore({ stores }: Description, name: string): Result<Describ
  * Finds a Region of the dump by id, or builds one from a list of its stores, such as `1*,2+down,3+learner`. A star
  * marks the leader's store. A suffix such as `@pd` puts the Region into the key range of that rule group.
  */
-export function findRegion(cluster: Description, text: string): Result<Region> {
+export function findRegion(described: Description, text: string): Result<Region> {
   const trimmed = text.trim();
-  if (!/^\d+$/.test(trimmed)) return parseRegion(cluster, trimmed);
-  const region = cluster.regions?.find(Number(trimmed));
+  if (!/^\d+$/.test(trimmed)) return parseRegion(described, trimmed);
+  const region = described.regions?.find(Number(trimmed));
   if (region !== undefined) return { ok: true, result: region };
-  return refused(messages.noRegions, { id: trimmed, example: exampleOf(cluster) });
+  return refused(messages.noRegions, { id: trimmed, example: exampleOf(described) });
 }
 
-function parseRegion(cluster: Description, text: string): Result<Region> {
+function parseRegion(described: Description, text: string): Result<Region> {
   // Split the text into the list of stores and the rule group after `@`. A leading word `peers` is ignored.
   const [, list = '', group] = /^(?:peers\s+)?(.*?)(?:@([^@]+))?$/.exec(text) ?? [];
-  const range = rangeOf(cluster, group);
+  const range = rangeOf(described, group);
   if (!range.ok) return range;
-  const described: ParsedPeer[] = [];
+  const parsedPeers: ParsedPeer[] = [];
   for (const item of list.split(',')) {
-    const parsed = parsePeer(cluster, item.trim(), described.length + 1);
-    if (parsed === undefined) return refused(messages.notARegion, { text, example: exampleOf(cluster) });
+    const parsed = parsePeer(described, item.trim(), parsedPeers.length + 1);
+    if (parsed === undefined) return refused(messages.notARegion, { text, example: exampleOf(described) });
     if (!parsed.ok) return parsed;
     const { storeId } = parsed.result.peer;
-    if (described.some(({ peer }) => peer.storeId === storeId))
+    if (parsedPeers.some(({ peer }) => peer.storeId === storeId))
       return refused(messages.twice, { store: item.trim() });
-    described.push(parsed.result);
+    parsedPeers.push(parsed.result);
   }
   const peersWith = (suffix: string) =>
-    described.filter(({ suffixes }) => suffixes.includes(suffix)).map(({ peer }) => peer);
+    parsedPeers.filter(({ suffixes }) => suffixes.includes(suffix)).map(({ peer }) => peer);
   return {
     ok: true,
     result: {
       id: 0,
       ...range.result,
-      peers: described.map(({ peer }) => peer),
-      leader: peersWith('*')[0] ?? defaultLeader(described),
+      peers: parsedPeers.map(({ peer }) => peer),
+      leader: peersWith('*')[0] ?? defaultLeader(parsedPeers),
       pendingPeers: peersWith('pending').map(({ id }) => id),
-      downPeers: peersWith('down').map(({ id }) => ({ peerId: id, downSeconds: downSecondsOf(cluster) })),
-      approximateSizeMib: cluster.view.config.regionLimits.splitSizeMib,
-      approximateKeys: cluster.view.config.regionLimits.splitKeys,
+      downPeers: peersWith('down').map(({ id }) => ({ peerId: id, downSeconds: downSecondsOf(described) })),
+      approximateSizeMib: described.view.config.regionLimits.splitSizeMib,
+      approximateKeys: described.view.config.regionLimits.splitKeys,
     },
   };
 }
@@ -100,11 +100,11 @@ interface ParsedPeer {
  * Parses one peer: an optional `store=`, then `ADDR:PORT` or an id, an optional star, and words such as `+down`.
  * Returns undefined if the text does not have this form.
  */
-function parsePeer(cluster: Description, item: string, id: number): Result<ParsedPeer> | undefined {
+function parsePeer(described: Description, item: string, id: number): Result<ParsedPeer> | undefined {
   const [, name, star = '', words = ''] =
     /^(?:store=)?([^\s*+]+)(\*?)((?:\+(?:down|pending|learner|witness))*)$/.exec(item) ?? [];
   if (name === undefined) return undefined;
-  const store = findStore(cluster, name);
+  const store = findStore(described, name);
   if (!store.ok) return store;
   const suffixes = [star, ...words.split('+')].filter((suffix) => suffix !== '');
   const role: PeerRole = suffixes.includes('learner') ? 'learner' : 'voter';
@@ -113,8 +113,8 @@ function parsePeer(cluster: Description, item: string, id: number): Result<Parse
 }
 
 /** Returns the default leader: the first voter that is up, or null if no majority of the voters is up. */
-function defaultLeader(described: readonly ParsedPeer[]): Peer | null {
-  const voters = described.filter(({ peer }) => peer.role === 'voter');
+function defaultLeader(parsedPeers: readonly ParsedPeer[]): Peer | null {
+  const voters = parsedPeers.filter(({ peer }) => peer.role === 'voter');
   const up = voters.filter(({ suffixes }) => !suffixes.includes('down'));
   return up.length >= majority(voters.length) ? (up[0]?.peer ?? null) : null;
 }

@@ -79,7 +79,7 @@ export function schedulingObstacles(
   explainer: Explainer,
   { isHalted, hypotheticallyFailedIds: hypotheticalIds, lacksQuorums = false }: Circumstances,
 ): readonly Unrendered<Obstacle>[] {
-  const { view, rules } = explainer.cluster;
+  const { view, rules } = explainer.described;
   const appliedRules = new Map(
     (rules?.list ?? []).flatMap((range) => range.applied.map((rule) => [ruleName(rule), rule] as const)),
   );
@@ -98,8 +98,8 @@ export function schedulingObstacles(
 }
 
 /** Returns an obstacle if TiKV's disks are too full by a stated share. Without their size, PD's filters cannot see that. */
-function statedFillObstacles({ cluster }: Explainer): readonly Unrendered<Obstacle>[] {
-  const disk = statedFillOf(cluster.demand.subject) && tooFullDisk(cluster, 'tikv');
+function statedFillObstacles({ described }: Explainer): readonly Unrendered<Obstacle>[] {
+  const disk = statedFillOf(described.demand.subject) && tooFullDisk(described, 'tikv');
   if (disk === undefined) return [];
   const args = { share: printShare(Math.min(1, disk.fill)) };
   return [
@@ -109,8 +109,8 @@ function statedFillObstacles({ cluster }: Explainer): readonly Unrendered<Obstac
   ];
 }
 
-function hasTiflash({ cluster }: Explainer): boolean {
-  return cluster.stores.some(({ node }) => node.role === 'tiflash');
+function hasTiflash({ described }: Explainer): boolean {
+  return described.stores.some(({ node }) => node.role === 'tiflash');
 }
 
 function obstacleOf(code: string, template: Template, args: Arguments = {}): Unrendered<Obstacle> {
@@ -131,7 +131,7 @@ function limitObstacles(schedule: ScheduleConfig): readonly Unrendered<Obstacle>
 }
 
 function ruleObstacles(explainer: Explainer, rule: Rule): readonly Unrendered<Obstacle>[] {
-  const { stores } = explainer.cluster.view;
+  const { stores } = explainer.described.view;
   const { count, isolationLevel, labelConstraints } = rule;
   const fitting = stores.filter((store) => matchesConstraints(store, labelConstraints));
   const text = constraintsText(rule);
@@ -158,7 +158,7 @@ function shortageTemplate(fittingCount: number, storeCount: number): Template {
  * store only for rules that name the label.
  */
 function withExclusive(explainer: Explainer, rule: Rule, sentence: Message): Message {
-  const excludedStores = explainer.cluster.view.stores.flatMap((store) => {
+  const excludedStores = explainer.described.view.stores.flatMap((store) => {
     const mismatch = mismatchOf(store, rule.labelConstraints);
     // `engine` is exclusive too, but it keeps TiFlash out of the rules for TiKV on purpose.
     return mismatch?.kind === 'exclusive' && mismatch.key !== 'engine' ? [{ store, mismatch }] : [];
@@ -178,7 +178,7 @@ function storeObstacles(
   store: Store,
   lacksQuorums: boolean,
 ): readonly Unrendered<Obstacle>[] {
-  const { view } = explainer.cluster;
+  const { view } = explainer.described;
   const name = explainer.store(store.id);
   const storeObstacle = (code: string, template: Template, args: Arguments = {}): Unrendered<Obstacle> => ({
     ...obstacleOf(code, template, { store: name.address, ...args }),
@@ -230,10 +230,10 @@ function storeObstacles(
  * Below half of the reserve, it refuses even a DROP.
  */
 function fullObstacle(explainer: Explainer, store: Store): readonly Unrendered<Obstacle>[] {
-  const { cluster } = explainer;
-  const node = cluster.storeById.get(store.id)?.node;
-  if (store.capacityBytes === 0 || !refusingStores(cluster).some(({ id }) => id === node?.id)) return [];
-  const { reserveBytes, refusingAll } = diskLimitsOf(cluster, store.capacityBytes);
+  const { described } = explainer;
+  const node = described.storeById.get(store.id)?.node;
+  if (store.capacityBytes === 0 || !refusingStores(described).some(({ id }) => id === node?.id)) return [];
+  const { reserveBytes, refusingAll } = diskLimitsOf(described, store.capacityBytes);
   const refusesAll = 1 - store.availableBytes / store.capacityBytes >= refusingAll;
   const name = explainer.store(store.id);
   const sentence = message(refusesAll ? messages.fullForAll : messages.full, {
@@ -246,7 +246,7 @@ function fullObstacle(explainer: Explainer, store: Store): readonly Unrendered<O
 
 /** Returns the obstacles that keep PD from merging small or empty Regions. */
 function mergeObstacles(explainer: Explainer): readonly Unrendered<Obstacle>[] {
-  const { view } = explainer.cluster;
+  const { view } = explainer.described;
   const stoppers = mergeStoppersOf(view.config);
   const zeros = stoppers.filter(({ value }) => value === 0);
   if (zeros.length > 0) return zeros.map(({ key }) => obstacleOf(`${key}-zero`, messages.mergeOff, { key }));

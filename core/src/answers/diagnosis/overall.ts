@@ -90,7 +90,7 @@ export function whyOverall(question: OverallQuestion): OverallAnswer {
                   point(
                     'placed',
                     // Generated Regions lack no replica, although the real ones do.
-                    origin === 'made' && counts.helped === 0 && explainer.cluster.shortfall
+                    origin === 'made' && counts.helped === 0 && explainer.described.shortfall
                       ? message(messages.shortfall)
                       : noneStuckMessage(origin, counts, activeSchedulers),
                   ),

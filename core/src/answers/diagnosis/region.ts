@@ -48,7 +48,7 @@ export function whyRegion(
   circumstances: Circumstances,
   storeId?: number,
 ): RegionAnswer {
-  const { view } = explainer.cluster;
+  const { view } = explainer.described;
   const explanation = explainRegion(view, region);
   const { fit, trace, waiting } = explanation;
   const need = regionNeedOf(view, region, circumstances);
@@ -110,14 +110,14 @@ function regionPoints(
 }
 
 function peerWhy(explainer: Explainer, region: Region, peer: Peer): PeerWhy {
-  const store = explainer.cluster.view.store(peer.storeId);
+  const store = explainer.described.view.store(peer.storeId);
   return {
     ...explainer.store(peer.storeId),
     role: peer.isWitness ? 'witness' : peer.role,
     isLeader: region.leader?.id === peer.id,
     isDown: isDown(region, peer),
     isPending: isPending(region, peer),
-    storeState: store === undefined ? 'Tombstone' : storeStateOf(explainer.cluster.view, store),
+    storeState: store === undefined ? 'Tombstone' : storeStateOf(explainer.described.view, store),
   };
 }
 
@@ -128,7 +128,7 @@ function ruleWhy(
   { fit }: RegionExplanation,
 ): Unrendered<RuleWhy> {
   const { rule, replaces: replacedStoreId } = targets;
-  const { maxReplicas } = explainer.cluster.view.config.replication;
+  const { maxReplicas } = explainer.described.view.config.replication;
   const ruleFit = fit?.ruleFits.find((one) => one.rule === rule);
   const peers = ruleFit?.peers ?? region.peers;
   const count = rule?.count ?? maxReplicas;

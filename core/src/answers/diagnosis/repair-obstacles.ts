@@ -38,7 +38,7 @@ const releasedReasonNames: Readonly<Partial<Record<BlockReason, string>>> = {
  * spaced Regions are examined. TiKV's obstacles come before TiFlash's, each with the most frequent first.
  */
 export function missingCopyObstacles(
-  cluster: Description,
+  described: Description,
   world: World,
   lacking: readonly Region[],
   maxExamined = 60,
@@ -70,7 +70,7 @@ export function missingCopyObstacles(
         count: known.count + 1,
       });
   }
-  const explainer = new Explainer({ ...cluster, view });
+  const explainer = new Explainer({ ...described, view });
   const blockedCount = [...obstacleByKey.values()].reduce((sum, { count }) => sum + count, 0);
   return [...obstacleByKey.values()]
     .sort((a, b) => Number(a.isOfTiflash) - Number(b.isOfTiflash) || b.count - a.count)

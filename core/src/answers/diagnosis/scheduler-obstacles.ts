@@ -38,7 +38,7 @@ const leaderSchedulers: ReadonlyMap<string, Template> = new Map([
 ]);
 
 export function schedulerObstacles(explainer: Explainer): readonly Unrendered<Obstacle>[] {
-  const { stopped, running, paused, withUnknownStores } = explainer.cluster.schedulers;
+  const { stopped, running, paused, withUnknownStores } = explainer.described.schedulers;
   return [
     ...stopped.flatMap(stoppedObstacles),
     ...paused
@@ -76,7 +76,7 @@ function heldLeaderObstacles(
   const name = schedulerOf(type)?.name;
   if (template === undefined || name === undefined) return [];
   return storeIds
-    .filter((id) => explainer.cluster.storeById.get(id)?.hasPdId === true)
+    .filter((id) => explainer.described.storeById.get(id)?.hasPdId === true)
     .map((id) => {
       const store = explainer.store(id);
       const sentence = message(template, { name, store: store.address });

@@ -55,7 +55,7 @@ interface Balancer extends BalanceSpec {
   readonly run: (round: Round) => readonly Operator[];
 }
 
-function balancers({ cluster }: Explainer, regionCount: number): Readonly<Record<string, Balancer>> {
+function balancers({ described }: Explainer, regionCount: number): Readonly<Record<string, Balancer>> {
   return {
     'balance-region': {
       limit: 'regionScheduleLimit',
@@ -72,7 +72,7 @@ function balancers({ cluster }: Explainer, regionCount: number): Readonly<Record
     'balance-leader': {
       limit: 'leaderScheduleLimit',
       key: 'leader-schedule-limit',
-      balance: { resource: 'leader', policy: cluster.view.config.schedule.leaderSchedulePolicy },
+      balance: { resource: 'leader', policy: described.view.config.schedule.leaderSchedulePolicy },
       regionFilters: [regionPendingFilter, regionDownFilter],
       run: (round) => balanceLeader(round, 1),
     },
@@ -100,7 +100,7 @@ export function schedulersWhy(
   index: RegionIndex | undefined,
   storeId?: number,
 ): readonly Unrendered<SchedulerWhy>[] {
-  const { running, stopped, paused } = explainer.cluster.schedulers;
+  const { running, stopped, paused } = explainer.described.schedulers;
   const balancerByType = balancers(explainer, index?.count ?? 0);
   const stoppedBalancers = stopped.filter((type) => balancerByType[type] !== undefined);
   const idle = (name: string, why: Template) => ({ name, isIdle: true, sentence: message(why), moves: [] });
@@ -159,7 +159,7 @@ function balancerWhy(
   { index, placed }: RegionSources,
   storeId: number | undefined,
 ): Unrendered<SchedulerWhy> {
-  const { view } = explainer.cluster;
+  const { view } = explainer.described;
   if (view.config.schedule[balancer.limit] === 0) {
     return { name, isIdle: true, sentence: message(messages.limitZero, { key: balancer.key }), moves: [] };
   }
@@ -176,7 +176,7 @@ function balancerWhy(
   }
   // A partial dump cannot prove that nothing can move, because unlisted Regions may be movable. The scheduler is then
   // tried on generated Regions.
-  const isDumpComplete = explainer.cluster.regions?.isWhole === true;
+  const isDumpComplete = explainer.described.regions?.isWhole === true;
   const canMove = () =>
     placed === undefined ||
     balancer.run(roundOf(explainer, new RegionIndex(withMeanSize(view, placed())))).length > 0;
@@ -198,9 +198,9 @@ const searchFirst: RegionSearch = (regions, choose, attempt) => {
 };
 
 /** Returns the input for one run of a scheduler. It assumes that no operator is in progress, because dumps show none. */
-function roundOf({ cluster }: Explainer, regions: RegionIndex): Round {
+function roundOf({ described }: Explainer, regions: RegionIndex): Round {
   return {
-    view: cluster.view,
+    view: described.view,
     regions,
     choose: takeFirst,
     search: searchFirst,

@@ -71,14 +71,14 @@ export function whyStore(
   circumstances: Circumstances,
   index: RegionIndex | undefined,
 ): StoreAnswer {
-  const { view, rules } = explainer.cluster;
+  const { view, rules } = explainer.described;
   const explained = explainStore(view, store);
   const withSentences = (list: (typeof explained)['takesRegions']) =>
     list.map((refusal) => explainer.refusal(refusal));
   const ruleMatches = (rules?.rules ?? []).map((rule) => ruleMatchOf(rule, store));
   // No known rule matches the store, but PD may have rules that no file gives.
   const mayMatchUnknownRule =
-    dependsOnUnknownRules(explainer.cluster, node) && !ruleMatches.some(({ matches }) => matches);
+    dependsOnUnknownRules(explainer.described, node) && !ruleMatches.some(({ matches }) => matches);
   const ruleRefusals =
     rules === undefined || mayMatchUnknownRule ? [] : refusalsByRules(ruleMatches, mayLead(rules, store));
   const peerRefusals = [
@@ -193,7 +193,10 @@ function verdictSentence(explainer: Explainer, why: Unrendered<StoreWhy>, isTikv
   // Omit leaders for TiFlash, which never leads, and for a store that no rule may use.
   if (!isTikv || peerRefusals.some(({ code }) => code === 'no-rule'))
     return message(messages.plain, { text: peersSentence });
-  if (leaderRefusals.length === 0 && explainer.cluster.schedulers.withUnknownStores.includes('evict-leader'))
+  if (
+    leaderRefusals.length === 0 &&
+    explainer.described.schedulers.withUnknownStores.includes('evict-leader')
+  )
     return message(messages.perhapsEvicted, { text: peersSentence });
   if (leaderRefusals.length === 0)
     return message(acceptsPeers ? messages.andLeaders : messages.leadersToo, { text: peersSentence });
@@ -236,16 +239,20 @@ function mismatchSentence(mismatch: ReturnType<typeof mismatchOf>, { labels }: S
 }
 
 /** Returns the store's limits from `schedule.store-limit`; null is unlimited. A leaving store has no limit on removals. */
-function limitsOf({ cluster }: Explainer, { id, nodeState }: Store, isTiFlash: boolean): StoreWhy['limits'] {
+function limitsOf(
+  { described }: Explainer,
+  { id, nodeState }: Store,
+  isTiFlash: boolean,
+): StoreWhy['limits'] {
   const limit = (kind: 'add-peer' | 'remove-peer') => {
-    const rate = cluster.storeLimits(id, kind) ?? defaultPeersPerMinute[isTiFlash ? 'tiflash' : 'tikv'];
+    const rate = described.storeLimits(id, kind) ?? defaultPeersPerMinute[isTiFlash ? 'tiflash' : 'tikv'];
     return rate > 0 && rate < unlimitedPeersPerMinute ? rate : null;
   };
   return { addPeer: limit('add-peer'), removePeer: nodeState === 'Removing' ? null : limit('remove-peer') };
 }
 
 function scoresOf(explainer: Explainer): readonly StoreScores[] {
-  const { view, stores } = explainer.cluster;
+  const { view, stores } = explainer.described;
   return stores
     .map(({ store }): StoreScores => {
       const { leaderScore, regionScore, takesRegions } = explainStore(view, store);

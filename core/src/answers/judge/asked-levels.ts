@@ -55,7 +55,7 @@ function dividesCluster({ level, domains, isPlanned = false }: FailureLevel): bo
 export function isRoomAskedFor(
   model: SurvivalModel,
   failed: readonly FailureDomain[],
-  wanted = wantedRepairWay(model.cluster.demand.subject.plan),
+  wanted = wantedRepairWay(model.described.demand.subject.plan),
 ): boolean {
   const unasked = cached(unaskedByWay(model), wanted, () => unaskedPaths(model, wanted));
   return !failed.some(({ path }) => unasked.has(path));
@@ -63,8 +63,8 @@ export function isRoomAskedFor(
 
 const unaskedByWay = remembered((_: SurvivalModel) => new Map<RepairWay, ReadonlySet<string>>());
 
-function unaskedPaths({ cluster, levels, requiredLevel }: SurvivalModel, wanted: RepairWay): Set<string> {
-  const { subject } = cluster.demand;
+function unaskedPaths({ described, levels, requiredLevel }: SurvivalModel, wanted: RepairWay): Set<string> {
+  const { subject } = described.demand;
   const rebuilt = rebuiltLevelOf(subject.plan, repairWayOf(subject, wanted));
   const isStated = rebuilt === subject.plan?.objectives.rebuild;
   if (wanted !== 'anywhere' && !isStated) return new Set();

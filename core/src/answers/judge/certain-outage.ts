@@ -80,7 +80,7 @@ function isWorstOfFatalLevel(model: SurvivalModel, [domain, other]: readonly Fai
 /** The stores of each such domain, as text. A named loss can have another path than the same domain of a level. */
 const fatalDomains = remembered((model: SurvivalModel): ReadonlySet<string> => {
   // A guessed zone proves nothing.
-  const levels = podsWithAssumedZone(model.cluster.demand.subject.cluster).length > 0 ? [] : model.levels;
+  const levels = podsWithAssumedZone(model.described.demand.subject.cluster).length > 0 ? [] : model.levels;
   const domains = levels.flatMap((level) => (isFatal(model, level) ? largestDomains(model, level) : []));
   return new Set(domains.map(({ stores }) => stores.join()));
 });

@@ -32,18 +32,18 @@ export function evenSpreadProviso(
  * user names the zone, PD and TiDB may have their Pods in another one.
  */
 export function inUnevenZones(
-  { cluster }: SurvivalModel,
+  { described }: SurvivalModel,
   failed: readonly FailureDomain[],
   after: AfterLoss,
   isNamed: boolean,
 ): AfterLoss {
-  const onlyIf = evenSpreadProviso(cluster, failed);
+  const onlyIf = evenSpreadProviso(described, failed);
   if (onlyIf === undefined) return after;
   const { quorums } = after;
   const isGuess =
     isNamed &&
     quorums.offline === 0 &&
-    cluster.demand.subject.cluster.unevenRoles?.some((role) => role !== 'tikv');
+    described.demand.subject.cluster.unevenRoles?.some((role) => role !== 'tikv');
   return withFields(after, {
     quorums: { ...quorums, onlyIf: quorums.onlyIf ?? onlyIf },
     ...(isGuess && { isGuess }),
@@ -73,13 +73,13 @@ export function chancesInAnyZones(stores: number, down: number, voters: number):
 
 /** Returns the number of stores that are down, if their guessed zones would decide about a quorum. Otherwise it is 0. */
 export const downInGuessedZones = remembered(
-  ({ cluster, byRole, copysets, placed }: SurvivalModel): number => {
-    const down = [...absentNodes(cluster).silent].filter(({ role }) => role === 'tikv');
+  ({ described, byRole, copysets, placed }: SurvivalModel): number => {
+    const down = [...absentNodes(described).silent].filter(({ role }) => role === 'tikv');
     // With one store for each voter, the zones make no difference.
     return !copysets &&
       byRole.stores.length > placed &&
       down.length > spareMembers(placed) &&
-      areZonesGuessed(cluster, down)
+      areZonesGuessed(described, down)
       ? down.length
       : 0;
   },
@@ -113,13 +113,13 @@ export function lossInAnyZones(model: SurvivalModel, failed: readonly FailureDom
  * prevent an outage. `silent` of the stores are down already.
  */
 export function rangeInAnyZones(
-  { cluster, byRole, placed }: SurvivalModel,
+  { described, byRole, placed }: SurvivalModel,
   fewest: number,
   most: number,
   silent: number,
 ) {
   const all = byRole.stores.length;
-  const zones = Math.max(1, scheduledZoneCount(cluster.demand.subject.cluster));
+  const zones = Math.max(1, scheduledZoneCount(described.demand.subject.cluster));
   const spareZones = Math.max(1, Math.floor(spareMembers(placed) / Math.ceil(placed / zones)));
   const range = {
     low: rangeForAnyPlacement(fewest, all, placed).low,
@@ -131,8 +131,8 @@ export function rangeInAnyZones(
 }
 
 /** Returns true if PD places by zone, and neither a list of Pods nor saved Regions show which stores share one. */
-export const storesInGuessedZones = remembered(({ cluster, byRole, copysets, placed }: SurvivalModel) => {
-  const guessed = new Set(podsWithAssumedZone(cluster.demand.subject.cluster).map(({ id }) => id));
+export const storesInGuessedZones = remembered(({ described, byRole, copysets, placed }: SurvivalModel) => {
+  const guessed = new Set(podsWithAssumedZone(described.demand.subject.cluster).map(({ id }) => id));
   return (
     !copysets &&
     byRole.stores.length > placed &&

@@ -48,7 +48,7 @@ import {
 
 /** The fields that the models of all classes of data share. */
 interface SharedModel extends StoresByState {
-  readonly cluster: Description;
+  readonly described: Description;
   /** The nodes that have already failed, except for TiKV stores. The inherited field `down` holds those. */
   readonly alreadyFailed: FailureDomain;
   /** The nodes by role. Domains and sets of stores hold indexes into these lists. */
@@ -121,24 +121,24 @@ export const levelsMax = 16;
 
 /** Returns the models of a cluster in which the `down` domains have failed already. */
 export function survivalModels(
-  cluster: Description,
+  described: Description,
   down: readonly FailedDomain[] = [],
   requiredLevel?: string,
 ): SurvivalModels {
   return down.length === 0 && requiredLevel === undefined
-    ? modelsWithoutFailure(cluster)
-    : modelsOf(cluster, down, requiredLevel);
+    ? modelsWithoutFailure(described)
+    : modelsOf(described, down, requiredLevel);
 }
 
-const modelsWithoutFailure = remembered((cluster: Description) => modelsOf(cluster, []));
+const modelsWithoutFailure = remembered((described: Description) => modelsOf(described, []));
 
 function modelsOf(
-  cluster: Description,
+  described: Description,
   down: readonly FailedDomain[],
   requiredLevel?: string,
 ): SurvivalModels {
-  const classes = survivalClasses(cluster);
-  const shared = { requiredLevel, ...sharedModelOf(cluster, down) };
+  const classes = survivalClasses(described);
+  const shared = { requiredLevel, ...sharedModelOf(described, down) };
   const [mainClass = { names: [], rules: [], classIndexes: new Set<number>(), share: 1 }, ...otherClasses] =
     classes;
   const [main, others] = [
@@ -153,7 +153,7 @@ function modelsOf(
     !areFormulasExact(
       [main, ...others].flatMap(({ ruleParts }) => ruleParts),
       sampleInput,
-      cluster.dumps.includes('store'),
+      described.dumps.includes('store'),
     );
   const hasSample = needsSample && copysets === undefined && storeCount <= sampledStoresMax;
   let samples: readonly RegionSample[] | undefined;
@@ -183,24 +183,24 @@ export function modelUnder(main: SurvivalModel, dataClass: SurvivalClass): Survi
 }
 
 function sampleSpecOf(
-  { cluster, sampleInput, down }: SharedModel,
+  { described, sampleInput, down }: SharedModel,
   classes: readonly SurvivalClass[],
 ): RegionSampleSpec {
   return {
     ...sampleInput,
-    config: cluster.view.config,
+    config: described.view.config,
     down,
     classes: classes.map((dataClass) => ({
-      rules: splitByMatch(rulesInForce(cluster, dataClass), sampleInput.stores).rules,
+      rules: splitByMatch(rulesInForce(described, dataClass), sampleInput.stores).rules,
       share: dataClass.share,
     })),
   };
 }
 
-function sharedModelOf(cluster: Description, failed: readonly FailedDomain[]): SharedModel {
-  const byRole = nodesByRole(cluster.nodes);
-  const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
-  const { silent, leaving } = absentNodes(cluster);
+function sharedModelOf(described: Description, failed: readonly FailedDomain[]): SharedModel {
+  const byRole = nodesByRole(described.nodes);
+  const tikv = described.stores.filter(({ node }) => node.role === 'tikv');
+  const { silent, leaving } = absentNodes(described);
   const members = membersAmong(byRole, [...silent, ...failed.flatMap(({ nodes }) => nodes)]);
   const possiblyFailed = membersAmong(
     byRole,
@@ -209,23 +209,23 @@ function sharedModelOf(cluster: Description, failed: readonly FailedDomain[]): S
   const down = new Set(members.stores);
   return {
     alreadyFailed: { path: '', ...members, stores: [], possibleMembers: possiblyFailed },
-    cluster,
+    described,
     byRole,
-    levels: failureLevels(cluster.levels, byRole),
-    labelsUnknown: cluster.unknownLabels.length > 0,
+    levels: failureLevels(described.levels, byRole),
+    labelsUnknown: described.unknownLabels.length > 0,
     down,
     leaving: new Set(membersAmong(byRole, [...leaving]).stores),
-    copysets: dumpedCopysets(cluster, tikv, down),
-    sampleInput: emptyStores(cluster, tikv),
+    copysets: dumpedCopysets(described, tikv, down),
+    sampleInput: emptyStores(described, tikv),
     *preparingRefill() {
-      if (canRefill(cluster)) yield* defaultLayout(cluster);
+      if (canRefill(described)) yield* defaultLayout(described);
     },
   };
 }
 
 function classModelOf(shared: SharedModel, dataClass: SurvivalClass): ClassModel {
-  const { cluster, byRole, levels, labelsUnknown, down, copysets, sampleInput } = shared;
-  const { config } = cluster.view;
+  const { described, byRole, levels, labelsUnknown, down, copysets, sampleInput } = shared;
+  const { config } = described.view;
   const machines = byRole.stores.map(({ machine }) => machine);
   const untaggedLocationsFor = (labels: readonly string[], isolationIndex: number) => ({
     levels: labels,
@@ -276,7 +276,7 @@ function classModelOf(shared: SharedModel, dataClass: SurvivalClass): ClassModel
     tree,
     equivalence: new Equivalence(
       tree,
-      memberSignatures(byRole, cluster, { ...shared.alreadyFailed, stores: [...down] }),
+      memberSignatures(byRole, described, { ...shared.alreadyFailed, stores: [...down] }),
     ),
     isSymmetric: isNested && haveOneTree && hasOneTagPerMachine(tree),
     ruleParts: parts,

@@ -21,18 +21,18 @@ export function haveOneState(
   judgesRepair: boolean,
 ): boolean {
   const losses = failures.map((failed) => nodesLost(model, failed));
-  const usagesIn = (cluster: Description) =>
+  const usagesIn = (described: Description) =>
     losses.flatMap(({ lost, perhaps }) =>
       [lost, new Set([...lost, ...perhaps])].flatMap((nodes, isWorstCase) =>
-        hardUsagesWithout(cluster, nodes).map(({ component, resource, use }) => ({
+        hardUsagesWithout(described, nodes).map(({ component, resource, use }) => ({
           key: `${isWorstCase} ${component} ${resource}`,
           use,
         })),
       ),
     );
-  const usages = usagesIn(model.cluster);
+  const usages = usagesIn(model.described);
   // The mark of a busy resource also depends on the low end of a guess.
-  const lowUsages = usages.some(({ use }) => use >= busyShare) ? usagesIn(atLowEnd(model.cluster)) : [];
+  const lowUsages = usages.some(({ use }) => use >= busyShare) ? usagesIn(atLowEnd(model.described)) : [];
   const hasOneLoad = [usages, lowUsages]
     .flatMap((ofEnd) => [...groupBy(ofEnd, ({ key }) => key).values()])
     .every((ofResource) => {
@@ -50,7 +50,7 @@ export function haveOneState(
     new Set(rooms.map((room) => (room?.meanFill ?? 0) >= busyShare)).size === 1 &&
     // The checkers have the last word on a repair, and can find room where the formulas find none.
     (rooms[0]?.state !== 'short' ||
-      !canRefill(model.cluster) ||
-      losses.every(({ lost }) => checkersLackRoom(model.cluster, lost)))
+      !canRefill(model.described) ||
+      losses.every(({ lost }) => checkersLackRoom(model.described, lost)))
   );
 }

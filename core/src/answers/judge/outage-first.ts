@@ -185,12 +185,12 @@ export function outageWords({
  */
 export function withOutageFirst<Result extends Unrendered<Warned>>(
   result: Result,
-  cluster: Description,
+  described: Description,
 ): Result {
-  const outage = outageNow(cluster);
+  const outage = outageNow(described);
   if (outage === undefined)
-    return cluster.shortfall
-      ? withFields(result, { outcome: withShortfall(result.outcome, cluster) })
+    return described.shortfall
+      ? withFields(result, { outcome: withShortfall(result.outcome, described) })
       : result;
   const { unavailable, lost, basis, stores, removed: removedStoreIds, members: downPdMembers } = outage;
   const { isCertain, headline, cause, remarks } = outageWords(outage);
@@ -200,7 +200,7 @@ export function withOutageFirst<Result extends Unrendered<Warned>>(
   const service = { pd: isPdLost ? 'lost' : 'quorum', tidb: 1 } as const;
   // Describe the outage as the end state of a simulation, because the recovery steps are the same.
   const endState = {
-    cluster,
+    described,
     domains: [],
     service,
     noQuorumShare: unavailable,
@@ -229,9 +229,9 @@ export function withOutageFirst<Result extends Unrendered<Warned>>(
       sentence: cause,
       next:
         outage.lacksZones && !isPdLost
-          ? [locationStep(commandTargetOf(cluster, []))]
-          : !isPdLost && awaitsFirstHeartbeats(cluster)
-            ? [listAgainStep(cluster), ...nextStepsFrom(endState).slice(0, 1)]
+          ? [locationStep(commandTargetOf(described, []))]
+          : !isPdLost && awaitsFirstHeartbeats(described)
+            ? [listAgainStep(described), ...nextStepsFrom(endState).slice(0, 1)]
             : nextStepsFrom(endState),
     },
   };
@@ -248,19 +248,19 @@ function awaitsFirstHeartbeats({ source }: Description): boolean {
   );
 }
 
-function listAgainStep(cluster: Description): Unrendered<NextStep> {
+function listAgainStep(described: Description): Unrendered<NextStep> {
   return {
     title: message(listAgain),
-    ...commandsWithSetup([pdCommand('store')], commandTargetOf(cluster, [])),
+    ...commandsWithSetup([pdCommand('store')], commandTargetOf(described, [])),
   };
 }
 
 /** Returns the steps that start the stores and PD members that are down, in a cluster that still serves. */
-export function restartSteps(cluster: Description): readonly Unrendered<NextStep>[] {
-  if (absentNodes(cluster).silent.size === 0) return [];
+export function restartSteps(described: Description): readonly Unrendered<NextStep>[] {
+  if (absentNodes(described).silent.size === 0) return [];
   const shares = { noQuorumShare: 0, noCopyShare: 0, missingCopyShare: 1 };
   return nextStepsFrom({
-    cluster,
+    described,
     domains: [],
     service: { pd: 'quorum', tidb: 1 },
     obstacles: [],

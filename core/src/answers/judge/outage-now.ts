@@ -43,17 +43,17 @@ type Shares = Pick<OutageNow, 'unavailable' | 'lost' | 'basis' | 'isUpperBound' 
 const noOutage: Shares = { unavailable: 0, lost: 0, basis: 'expected' };
 
 /** Returns the ongoing outage, or undefined if the files show a quorum for every Region and a majority for PD. */
-export const outageNow: (cluster: Description) => OutageNow | undefined = remembered(
-  (cluster: Description) => {
-    const dead = deadMembers(cluster.nodes);
-    const downPdMembers = dead.length > 0 && serviceWithout(cluster, []).pd === 'lost' ? dead : [];
-    const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
-    const unreachable = tikv.filter(({ node }) => absentNodes(cluster).silent.has(node));
-    const removed = removedStores(cluster);
+export const outageNow: (described: Description) => OutageNow | undefined = remembered(
+  (described: Description) => {
+    const dead = deadMembers(described.nodes);
+    const downPdMembers = dead.length > 0 && serviceWithout(described, []).pd === 'lost' ? dead : [];
+    const tikv = described.stores.filter(({ node }) => node.role === 'tikv');
+    const unreachable = tikv.filter(({ node }) => absentNodes(described).silent.has(node));
+    const removed = removedStores(described);
     // Look for an outage only if a store is unreachable, or a Tombstone store still holds voters. A voter on a store
     // unknown to PD is no evidence of an outage. It more likely means mismatched dumps, which are reported elsewhere.
     const hasLostStores = unreachable.length > 0 || removed.some(({ isTombstone }) => isTombstone);
-    const shares = hasLostStores ? sharesOf(cluster, tikv, unreachable) : noOutage;
+    const shares = hasLostStores ? sharesOf(described, tikv, unreachable) : noOutage;
     if (shares.unavailable === 0)
       return downPdMembers.length === 0
         ? undefined
@@ -61,7 +61,7 @@ export const outageNow: (cluster: Description) => OutageNow | undefined = rememb
     return {
       ...shares,
       stores: unreachable.map(({ node }) => node),
-      full: reportedFullStores(cluster),
+      full: reportedFullStores(described),
       removed: removed.map(({ id }) => id),
       members: downPdMembers,
     };
@@ -75,19 +75,19 @@ function removedStores({ regions, demand }: Description): RemovedStore[] {
 
 /** Returns the size of the outage. It is counted in a complete dump of the Regions, and estimated otherwise. */
 function sharesOf(
-  cluster: Description,
+  described: Description,
   tikv: readonly DescribedStore[],
   unreachable: readonly DescribedStore[],
 ): Shares {
-  const { regions, data } = cluster;
-  if (regions === undefined) return expectedShares(cluster, tikv, unreachable);
-  const answeringIds = tikv.flatMap((described) =>
-    unreachable.includes(described) ? [] : described.store.id,
+  const { regions, data } = described;
+  if (regions === undefined) return expectedShares(described, tikv, unreachable);
+  const answeringIds = tikv.flatMap((describedStore) =>
+    unreachable.includes(describedStore) ? [] : describedStore.store.id,
   );
   const dumpedShares = countedShares(regions.columns, answeringIds.join());
   if (regions.isWhole) return dumpedShares;
   // A partial dump of the Regions proves an outage, but gives only a lower bound of its size.
-  const estimate = expectedShares(cluster, tikv, unreachable);
+  const estimate = expectedShares(described, tikv, unreachable);
   const dumpedFraction = Math.min(1, regions.count / data.regions);
   if (dumpedShares.unavailable === 0) return estimate;
   return {
@@ -112,38 +112,38 @@ const countedShares = remembered((columns: RegionColumns, answeringIds: string):
 
 /** Estimates the outage from the placement rules, for lack of a complete dump of the Regions. */
 function expectedShares(
-  cluster: Description,
+  described: Description,
   tikv: readonly DescribedStore[],
   unreachable: readonly DescribedStore[],
 ): Shares {
   // If PD counts no Region on a store, it has already rebuilt that store's copies.
-  const hasCounts = cluster.dumps.includes('store') && tikv.some(({ store }) => store.regionCount > 0);
+  const hasCounts = described.dumps.includes('store') && tikv.some(({ store }) => store.regionCount > 0);
   const unreachableWithData = unreachable.flatMap((store) =>
-    isCountedEmpty(cluster, store) ? [] : store.node,
+    isCountedEmpty(described, store) ? [] : store.node,
   );
   if (
     unreachableWithData.length === 0 ||
-    unreachableWithData.length <= spareMembers(fewestPlacedVoters(cluster))
+    unreachableWithData.length <= spareMembers(fewestPlacedVoters(described))
   )
     return noOutage;
-  const isCertain = isOutageCertain(cluster, unreachableWithData);
-  if (!isCertain && areZonesGuessed(cluster, unreachableWithData)) {
-    const voters = fewestPlacedVoters(cluster);
+  const isCertain = isOutageCertain(described, unreachableWithData);
+  if (!isCertain && areZonesGuessed(described, unreachableWithData)) {
+    const voters = fewestPlacedVoters(described);
     const chances = chancesInAnyZones(tikv.length, unreachableWithData.length, voters);
     const share = sum(chances.slice(spareMembers(voters) + 1));
     if (share < 1 - 1e-9) return { unavailable: share, lost: 0, basis: 'possible', lacksZones: true };
   }
-  const { unavailable, lost } = expectedOutage(cluster, unreachableWithData);
+  const { unavailable, lost } = expectedOutage(described, unreachableWithData);
   const isAllOffline = unavailable > 1 - 1e-9;
   if (isAllOffline) return { unavailable: 1, lost, basis: 'expected' };
-  const basis = !isCertain && isPlacementUnknown(cluster) ? 'possible' : 'expected';
+  const basis = !isCertain && isPlacementUnknown(described) ? 'possible' : 'expected';
   const lostCounts = unreachable.map(({ store }) => store.regionCount);
   const liveCounts = tikv.flatMap(({ state, store }) => (state === 'Up' ? store.regionCount : []));
   if (unavailable === 0 || !hasCounts || !isPartlyRebuilt(lostCounts, liveCounts))
     return { unavailable, lost, basis };
-  const voters = fewestPlacedVoters(cluster);
+  const voters = fewestPlacedVoters(described);
   const most = mostWithoutQuorum(lostCounts, spareMembers(voters) + 1);
-  const regionCount = sum(tikv.map(({ store }) => store.regionCount)) / cluster.demand.subject.copies;
+  const regionCount = sum(tikv.map(({ store }) => store.regionCount)) / described.demand.subject.copies;
   return { unavailable: Math.min(1, most / regionCount), lost, basis, isUpperBound: true };
 }
 

@@ -62,7 +62,7 @@ export function repairPriceOf(
   { outlook, mustFinish }: PriceOptions = {},
 ): Message | undefined {
   const [main] = models;
-  if (repairStop(main.cluster)) return undefined;
+  if (repairStop(main.described)) return undefined;
   for (const failed of losses) {
     const { lost } = nodesLost(main, failed);
     if (![...lost].some(({ role }) => role === 'tikv')) continue;
@@ -79,10 +79,10 @@ export function repairPriceOf(
 /** Returns the price if the loss leaves a zone or rack too few stores for its replicas. That needs no amount of data. */
 function lackOfStoresPrice(models: Models, failed: FailedDomains): Message | undefined {
   const [main] = models;
-  const { cluster, alreadyFailed, levels } = main;
+  const { described, alreadyFailed, levels } = main;
   const [crowding] = models.flatMap((model) => crowdingsAfter(model, failed));
   if (crowding === undefined) return undefined;
-  if (serviceAfter(cluster, [...failed, alreadyFailed], true).pd === 'lost') return undefined;
+  if (serviceAfter(described, [...failed, alreadyFailed], true).pd === 'lost') return undefined;
   const { level: label, count, costsQuorum } = crowding;
   const { lost } = nodesLost(main, failed);
   const machinesFrom = levels.findIndex((one) => one.isMachine || isMachineLevel(one.level));
@@ -94,7 +94,7 @@ function lackOfStoresPrice(models: Models, failed: FailedDomains): Message | und
   return paragraph([
     message(template, { lost: lostName(failed), level, count }),
     ...(costsQuorum ? [message(messages.offline, { level })] : []),
-    ...(place && !otherPlace && !isWholeDomain && !cluster.hasUnnamedZones
+    ...(place && !otherPlace && !isWholeDomain && !described.hasUnnamedZones
       ? [message(messages.replace, { place: placeName(label, place) })]
       : []),
   ]);
@@ -160,7 +160,7 @@ function mostByLevel({ tree, spreads, placed, locations }: RulePart, without: Re
 function overflowPrice(model: SurvivalModel, failed: FailedDomains, overflow: Overflow): Message {
   const { lost } = nodesLost(model, failed);
   const level = levelName(overflow.level);
-  const place = failed.length > 1 || model.cluster.hasUnnamedZones ? undefined : overflow.name;
+  const place = failed.length > 1 || model.described.hasUnnamedZones ? undefined : overflow.name;
   // A replacement belongs where the store was lost, which need not be where the disks fill.
   const lostPlaces = placesOf(lost, overflow.level);
   const isElsewhere =

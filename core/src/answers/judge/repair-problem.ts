@@ -29,7 +29,7 @@ export interface RepairProblem {
   readonly lacksRoom?: boolean;
 }
 
-const refillOf = remembered((cluster: Description) => new Refill(cluster));
+const refillOf = remembered((described: Description) => new Refill(described));
 
 /** Caches the results of simulated repairs, because different failure levels ask about the same sets of stores. */
 const simulationCache = remembered((_: Description) => new Map<string, SimulatedRepair>());
@@ -40,9 +40,9 @@ interface SimulatedRepair extends Pick<RefillResult, 'sharesMachine'> {
 
 /** Returns the setting that stops all repair, or undefined if there is none. */
 export function repairStop(
-  cluster: Description,
+  described: Description,
 ): { readonly setting: string; readonly why: Message } | undefined {
-  const setting = settingAgainstRepair(cluster);
+  const setting = settingAgainstRepair(described);
   const reason = setting === 'halt-scheduling' ? 'halted' : 'replica-limit-zero';
   return setting && { setting, why: message(plainReasons[reason]) };
 }
@@ -56,71 +56,71 @@ export function checkersRepair(
   failed: ReadonlySet<number>,
   isUnsure: boolean,
 ): SimulatedRepair | undefined {
-  const { cluster, byRole, dataClass } = model;
+  const { described, byRole, dataClass } = model;
   const lost = new Set([...failed].flatMap((index) => byRole.stores[index] ?? []));
-  return isUnsure || ((roomAfter(model, lost, 'tikv')?.state ?? 'ample') !== 'ample' && canRefill(cluster))
-    ? simulateRepair(cluster, lost, dataClass.classIndexes)
+  return isUnsure || ((roomAfter(model, lost, 'tikv')?.state ?? 'ample') !== 'ample' && canRefill(described))
+    ? simulateRepair(described, lost, dataClass.classIndexes)
     : undefined;
 }
 
 /** Returns true if some Regions stay one copy short for lack of `room`. PD's checkers decide where the formulas cannot. */
-export function lacksRoom({ cluster }: SurvivalModel, lost: ReadonlySet<Node>, room: RepairRoom): boolean {
+export function lacksRoom({ described }: SurvivalModel, lost: ReadonlySet<Node>, room: RepairRoom): boolean {
   const { state, isClose, dependsOnOrder, growth } = room;
   if (state === 'short') return true;
   // A close call after the day of the figures is left to the formulas, because the growth is no more exact than they are.
   const asksCheckers = dependsOnOrder
     ? growth >= 1
-    : isClose && growth === 1 && cluster.demand.forecast.data.at(0, 'mid') === 1;
-  return asksCheckers && checkersLackRoom(withRoomFor(cluster, growth), lost);
+    : isClose && growth === 1 && described.demand.forecast.data.at(0, 'mid') === 1;
+  return asksCheckers && checkersLackRoom(withRoomFor(described, growth), lost);
 }
 
 /** Simulates PD's checkers, and returns true if some Regions stay one copy short because the disks lack room. */
-export function checkersLackRoom(cluster: Description, lost: ReadonlySet<Node>): boolean {
+export function checkersLackRoom(described: Description, lost: ReadonlySet<Node>): boolean {
   return (
-    canRefill(cluster) &&
-    simulateRepair(cluster, lost, new Set(cluster.classes.keys())).problem?.lacksRoom === true
+    canRefill(described) &&
+    simulateRepair(described, lost, new Set(described.classes.keys())).problem?.lacksRoom === true
   );
 }
 
 const grownClusters = remembered((_: Description) => new Map<number, Description>());
 
 /** Returns a cluster in which today's data has as much room as `growth` times that data will have. */
-function withRoomFor(cluster: Description, growth: number): Description {
-  if (growth === 1) return cluster;
-  return cached(grownClusters(cluster), growth, () => {
-    const { view } = cluster;
-    const schedule = { ...view.config.schedule, lowSpaceRatio: diskLimitsOf(cluster).lowSpace / growth };
-    return { ...cluster, view: { ...view, config: { ...view.config, schedule } } };
+function withRoomFor(described: Description, growth: number): Description {
+  if (growth === 1) return described;
+  return cached(grownClusters(described), growth, () => {
+    const { view } = described;
+    const schedule = { ...view.config.schedule, lowSpaceRatio: diskLimitsOf(described).lowSpace / growth };
+    return { ...described, view: { ...view, config: { ...view.config, schedule } } };
   });
 }
 
 /** Simulates the repair, and returns its result for the classes of data with these indexes. */
 function simulateRepair(
-  cluster: Description,
+  described: Description,
   lost: ReadonlySet<Node>,
   classIndexes: ReadonlySet<number>,
 ): SimulatedRepair {
-  const lostStoreIndexes = cluster.stores.flatMap(({ node }, storeIndex) =>
+  const lostStoreIndexes = described.stores.flatMap(({ node }, storeIndex) =>
     node.role === 'tikv' && lost.has(node) ? storeIndex : [],
   );
-  return cached(simulationCache(cluster), JSON.stringify([lostStoreIndexes, [...classIndexes]]), () => {
-    const inOrder = refillOf(cluster).after(lostStoreIndexes, classIndexes);
+  return cached(simulationCache(described), JSON.stringify([lostStoreIndexes, [...classIndexes]]), () => {
+    const inOrder = refillOf(described).after(lostStoreIndexes, classIndexes);
     // A class may be whole only because it got the last free space before another. The order of the keys is unknown.
     const mayHaveComeFirst =
       inOrder.lacking.length === 0 &&
-      classIndexes.size < cluster.classes.length &&
-      simulateRepair(cluster, lost, new Set(cluster.classes.keys())).problem?.lacksRoom === true;
+      classIndexes.size < described.classes.length &&
+      simulateRepair(described, lost, new Set(described.classes.keys())).problem?.lacksRoom === true;
     const mixed = mayHaveComeFirst
-      ? refillOf(cluster).after(lostStoreIndexes, classIndexes, true)
+      ? refillOf(described).after(lostStoreIndexes, classIndexes, true)
       : undefined;
     const result = mixed?.lacking.length ? mixed : inOrder;
-    return { problem: problemOf(cluster, result), sharesMachine: result.sharesMachine };
+    return { problem: problemOf(described, result), sharesMachine: result.sharesMachine };
   });
 }
 
 /** Returns the problem that a simulated repair shows, or undefined if it rebuilt every copy on its own machine. */
 function problemOf(
-  cluster: Description,
+  described: Description,
   {
     world,
     lacking: regionsLackingCopy,
@@ -132,7 +132,7 @@ function problemOf(
     const [why] = sameMachineMessage(copiesOnOneMachine);
     return why === undefined ? undefined : { outcome: 'same-machine', why };
   }
-  const obstacles = missingCopyObstacles(cluster, world, regionsLackingCopy);
+  const obstacles = missingCopyObstacles(described, world, regionsLackingCopy);
   const share = printShare(regionsLackingCopy.length / regionCount);
   return {
     outcome: 'blocked',

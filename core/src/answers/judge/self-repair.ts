@@ -26,8 +26,8 @@ export interface SelfRepair {
 }
 
 /** Returns the worst repair of TiKV's replicas, provided that PD is up. Yields every few milliseconds. */
-export function* judgingSelfRepair(cluster: Description): Steps<SelfRepair | undefined> {
-  const models = modelsToJudge(cluster, 'sample');
+export function* judgingSelfRepair(described: Description): Steps<SelfRepair | undefined> {
+  const models = modelsToJudge(described, 'sample');
   if (models === undefined) return undefined;
   const [{ levels, replicas, ruleParts }] = models;
   const machineIndex = levels.findIndex(({ isMachine }) => isMachine);
@@ -37,7 +37,7 @@ export function* judgingSelfRepair(cluster: Description): Steps<SelfRepair | und
   const { rebuilding: store, crowds, isCrowded = false } = yield* judgingRepair(models, stores);
   const machine = machines === stores ? store : (yield* judgingRepair(models, machines)).rebuilding;
   const level = levels.slice(0, machineIndex).find(({ domains }) => domains.length >= replicas)?.level;
-  const isProbable = cluster.openIsolation.length > 0;
+  const isProbable = described.openIsolation.length > 0;
   if (level === undefined || ruleParts.length !== 1) return { store, machine, isProbable, isCrowded };
   const when = ruleParts[0]?.rule.isolationLevel === level ? 'always' : crowds ? 'never' : 'with-room';
   return { store, machine, isProbable, isCrowded, apart: { level: levelName(level), when } };
@@ -71,7 +71,7 @@ function* judgingRepair(
     lacksRoom ||= cause === 'no-room';
     const isLowered = outcomes.includes('isolation-lowered');
     crowds ||= isLowered || roomAfter(main, nodesLost(main, [domain]).lost, 'tikv')?.overflow !== undefined;
-    isCrowded ||= isLowered || (crowds && !main.cluster.data.isAssumed);
+    isCrowded ||= isLowered || (crowds && !main.described.data.isAssumed);
     yield;
   }
   return { rebuilding: isBlocked ? 'blocked' : lacksRoom ? 'no-room' : 'rebuilds', crowds, isCrowded };

@@ -25,8 +25,8 @@ export interface StoreOutage {
  * Returns the outage that is going on, or else that of the largest domain of each level that the plan must survive.
  * `sizeOf` gives the size of a store.
  */
-export function storeOutages(cluster: Description, sizeOf: (store: Node) => number): StoreOutage[] {
-  const models = modelsToJudge(cluster, 'sample');
+export function storeOutages(described: Description, sizeOf: (store: Node) => number): StoreOutage[] {
+  const models = modelsToJudge(described, 'sample');
   if (models === undefined) return [];
   const [{ levels, down, byRole }] = models;
   const nodesOf = (stores: Iterable<number>) => [...stores].flatMap((index) => byRole.stores[index] ?? []);
@@ -41,12 +41,12 @@ export function storeOutages(cluster: Description, sizeOf: (store: Node) => numb
       absent: new Set(nodesOf(stores)),
       keepsQuorums: () => afterLoss(models, failed).quorums.offline === 0,
       staysUnrepaired: () =>
-        repairStop(cluster) !== undefined ||
+        repairStop(described) !== undefined ||
         models.some((model) => repairByLocations(model, hitOf(model.tree, stores)).outcome === 'blocked'),
     };
   };
   if (down.size > 0) return [outageOf(null, [])];
-  return levelsFrom(levels, survivalWanted(cluster)).map((one) =>
+  return levelsFrom(levels, survivalWanted(described)).map((one) =>
     outageOf(one.level, [largestOf(one)].flat()),
   );
 }

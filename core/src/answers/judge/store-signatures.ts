@@ -169,25 +169,27 @@ export type MemberSignatures = { readonly [Kind in keyof Members]: readonly stri
  */
 export function memberSignatures(
   byRole: NodesByRole,
-  cluster: Description,
+  described: Description,
   alreadyFailed: FailureDomain,
 ): MemberSignatures {
-  const groups = usagesWithAllNodes(cluster).length > 0 ? fleetWithOtherBytes(cluster).groups : [];
+  const groups = usagesWithAllNodes(described).length > 0 ? fleetWithOtherBytes(described).groups : [];
   const hardware = new Map(
     groups.flatMap(({ machines, kind }) => machines.flat().map(({ id }) => [id, kind])),
   );
   const tiflashDisks = new Map(
-    cluster.stores.flatMap(({ node, store }) =>
+    described.stores.flatMap(({ node, store }) =>
       node.role === 'tiflash' ? [[node.id, store.capacityBytes]] : [],
     ),
   );
-  const rules = cluster.classes.flatMap((dataClass) => dataClass.rules).filter((rule) => !isForTiflash(rule));
+  const rules = described.classes
+    .flatMap((dataClass) => dataClass.rules)
+    .filter((rule) => !isForTiflash(rule));
   const matchingRulesById = new Map(
-    cluster.stores.map(({ node, store }) => [node.id, matchingRules(store, rules)]),
+    described.stores.map(({ node, store }) => [node.id, matchingRules(store, rules)]),
   );
   // A full store gets a different signature, because losing it also removes the problem of the full disk.
-  const fullStoreIds = new Set(refusingStores(cluster).map(({ id }) => id));
-  const usedTidb = new Set(usedServers(cluster.network, cluster.nodes).map(({ id }) => id));
+  const fullStoreIds = new Set(refusingStores(described).map(({ id }) => id));
+  const usedTidb = new Set(usedServers(described.network, described.nodes).map(({ id }) => id));
   const signaturesOf = (kind: keyof Members) => {
     const [failed, perhapsFailed] = [
       new Set(alreadyFailed[kind]),

@@ -47,13 +47,13 @@ const replicasOf = remembered(({ classes, stores }: Description): readonly Repli
 
 /** Returns the outcome of TiFlash's repair, or undefined if the modelled data loses no TiFlash replica. */
 export function tiflashHealingOf(
-  { cluster, byRole, dataClass, copysets, alreadyFailed, needsSample }: SurvivalModel,
+  { described, byRole, dataClass, copysets, alreadyFailed, needsSample }: SurvivalModel,
   failed: readonly FailureDomain[],
   pd: Service['pd'],
 ): Unrendered<TiflashHealing> | undefined {
   // A survival model normally covers one data class. If it was built from a dump of Regions, it has `copysets` and
   // covers all classes.
-  const modelReplicas = replicasOf(cluster).filter(
+  const modelReplicas = replicasOf(described).filter(
     ({ classIndex }) => copysets !== undefined || dataClass.classIndexes.has(classIndex),
   );
   if (modelReplicas.length === 0) return undefined;
@@ -71,12 +71,12 @@ export function tiflashHealingOf(
     const affected = replicasAffectedBy(lost);
     if (affected.length === 0) return undefined;
     const noRoom =
-      roomAfter({ cluster, needsSample }, lost, 'tiflash')?.state === 'short'
+      roomAfter({ described, needsSample }, lost, 'tiflash')?.state === 'short'
         ? message(messages.noRoom)
         : undefined;
     return pd === 'lost'
       ? message(messages.noPd)
-      : (repairStop(cluster)?.why ?? tooFewNodesMessage(affected, lost) ?? noRoom);
+      : (repairStop(described)?.why ?? tooFewNodesMessage(affected, lost) ?? noRoom);
   };
   const answer = (outcome: TiflashHealing['outcome'], reason: Message) => ({ outcome, reason });
   const obstacle = obstacleOf(certainlyLost);

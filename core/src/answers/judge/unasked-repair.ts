@@ -40,14 +40,18 @@ const today: Outlook = { month: 0, end: 'mid' };
  * Returns the note for the data of `outlook`, or undefined if each such repair fits. `until` is the outlook for which the
  * nodes must be enough with `isolation-level`.
  */
-export function unaskedRepairOf(cluster: Description, outlook = today, until = outlook): Message | undefined {
-  const { plan } = cluster.demand.subject;
+export function unaskedRepairOf(
+  described: Description,
+  outlook = today,
+  until = outlook,
+): Message | undefined {
+  const { plan } = described.demand.subject;
   if (plan?.objectives.survive?.unit !== 'domain' || !keepsRepairRoom(plan)) return undefined;
-  const [model] = modelsToJudge(cluster, 'sample') ?? [];
+  const [model] = modelsToJudge(described, 'sample') ?? [];
   // While a store is down, its return comes first. Disks that are at their limit already take no replicas.
-  if (model === undefined || model.down.size > 0 || repairStop(cluster) || tooFullDisk(cluster, 'tikv'))
+  if (model === undefined || model.down.size > 0 || repairStop(described) || tooFullDisk(described, 'tikv'))
     return undefined;
-  const filling = toEnd(findingWantedExamples(cluster)).find((domain) => {
+  const filling = toEnd(findingWantedExamples(described)).find((domain) => {
     if (domain.stores.length === 0 || isRoomAskedFor(model, [domain])) return false;
     const state = roomAfter(model, nodesLost(model, [domain]).lost, 'tikv', outlook)?.state;
     return state === 'fills' || state === 'short';
@@ -56,34 +60,34 @@ export function unaskedRepairOf(cluster: Description, outlook = today, until = o
   const key = levelOfPath(filling.path);
   const args = {
     level: levelWord(key),
-    time: printDuration(cluster.view.config.schedule.maxStoreDownMs),
-    limit: printShare(diskLimitsOf(cluster).lowSpace),
+    time: printDuration(described.view.config.schedule.maxStoreDownMs),
+    limit: printShare(diskLimitsOf(described).lowSpace),
   };
-  const remedy = isEnoughIsolated(cluster, key, until) ? messages.isolation : messages.raise;
+  const remedy = isEnoughIsolated(described, key, until) ? messages.isolation : messages.raise;
   return paragraph([messages.fills, remedy, messages.room].map((template) => message(template, args)));
 }
 
 /** Returns true if `isolation-level` would stop the repair of a whole domain of `level`. */
-export function isStoppedByIsolation(cluster: Description, level: string): boolean {
+export function isStoppedByIsolation(described: Description, level: string): boolean {
   // With placement policies, the setting does not govern all data.
-  if (cluster.demand.subject.cluster.placement !== undefined) return false;
+  if (described.demand.subject.cluster.placement !== undefined) return false;
   const domains = new Set(
-    placedFleetOf(cluster).groups.flatMap(({ location, processes }) =>
+    placedFleetOf(described).groups.flatMap(({ location, processes }) =>
       processes.some(({ component }) => component === 'tikv')
         ? (location.get(level.toLowerCase()) ?? '')
         : [],
     ),
   );
-  return !domains.has('') && domains.size === cluster.demand.subject.replicas;
+  return !domains.has('') && domains.size === described.demand.subject.replicas;
 }
 
 /** Returns true if `isolation-level` stops the repair of a domain of `level`, and the stores can repair every other loss. */
-export function isEnoughIsolated(cluster: Description, level: string, outlook = today): boolean {
-  if (!isStoppedByIsolation(cluster, level)) return false;
-  const { groups, rules, tolerance } = placedFleetOf(cluster);
+export function isEnoughIsolated(described: Description, level: string, outlook = today): boolean {
+  if (!isStoppedByIsolation(described, level)) return false;
+  const { groups, rules, tolerance } = placedFleetOf(described);
   const isolated = rules.map((rule) =>
     rule.component === 'tikv' ? { ...rule, isolationLevel: level.toLowerCase() } : rule,
   );
   const fleet = { groups, rules: isolated, tolerance };
-  return !lacksNodesForLoad(fleet, withoutGuessedDisks(cluster.demand), outlook, ['tikv']);
+  return !lacksNodesForLoad(fleet, withoutGuessedDisks(described.demand), outlook, ['tikv']);
 }

@@ -9,8 +9,8 @@ import { judgingLosses, modelsToJudge } from './losses';
  * Returns a key for each store and class of data whose copies PD would not rebuild on separate machines. No mark shows
  * that if only the rules stand in the way, as with one store in an isolated zone.
  */
-export function* unrepairedStores(cluster: Description): Steps<string[]> {
-  const models = modelsToJudge(cluster, 'sample');
+export function* unrepairedStores(described: Description): Steps<string[]> {
+  const models = modelsToJudge(described, 'sample');
   if (models === undefined) return [];
   // The finest level is that of the machines if each has only one store.
   const stores = models[0].levels.at(-1)?.domains ?? [];

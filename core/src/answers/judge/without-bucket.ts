@@ -46,21 +46,21 @@ export interface Backlog {
 export const assumedCores: Interval = { low: 8, mid: 16, high: 32 };
 
 /** Returns the backlog of the cluster's Write Nodes during an S3 outage. */
-export function backlogOf(cluster: Description): Backlog {
-  const nodes = cluster.stores.flatMap(({ node }) => (node.tiflashMode === 'write' ? node : []));
-  const disks = storeDisks(cluster);
+export function backlogOf(described: Description): Backlog {
+  const nodes = described.stores.flatMap(({ node }) => (node.tiflashMode === 'write' ? node : []));
+  const disks = storeDisks(described);
   const minOf = (values: readonly number[]) => (values.length === 0 ? undefined : Math.min(...values));
   const roomBytes = minOf(
     nodes.flatMap(({ id }) => {
       const { sizeBytes = 0, ownBytes = 0, otherBytes = 0, isMeasured } = disks.get(id) ?? {};
       // `ownBytes` is the store's own data, and `otherBytes` is all else on its disk. Unless a dump has measured the
       // disk, the estimate for a Write Node replaces `ownBytes`.
-      const usedBytes = otherBytes + (isMeasured ? ownBytes : cluster.data.writeNodeBytes);
+      const usedBytes = otherBytes + (isMeasured ? ownBytes : described.data.writeNodeBytes);
       return sizeBytes > 0 ? Math.max(0, sizeBytes - usedBytes) : [];
     }),
   );
   const cores = minOf(
-    coresOf(instancesOf(cluster.demand.subject.cluster, 'tiflash-write')).flatMap(
+    coresOf(instancesOf(described.demand.subject.cluster, 'tiflash-write')).flatMap(
       (coreCount) => coreCount ?? [],
     ),
   );
@@ -68,7 +68,7 @@ export function backlogOf(cluster: Description): Backlog {
     ['write_node_cores', givenValue(cores ?? assumedCores, cores ? sources.plan : sources.assumption)],
   ];
   if (roomBytes !== undefined) inputs.push(['write_node_room', givenValue(roomBytes, sources.plan)]);
-  const sheet = cluster.demand.sheet.with(inputs);
+  const sheet = described.demand.sheet.with(inputs);
   const rate = sheet.value('backlog_rate');
   const hasBacklog = nodes.length > 0 && rate !== undefined && rate.mid > 0;
   const figure = (name: string, factor = 1) => {

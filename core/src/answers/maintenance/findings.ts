@@ -57,7 +57,7 @@ export function* findingWaves(
   named: readonly FailedDomain[],
   failed: readonly FailedDomain[],
 ): Generator<void, Findings> {
-  const { nodes } = judge.cluster;
+  const { nodes } = judge.described;
   const wanted = new Set(named.length > 0 ? named.flatMap((domain) => domain.nodes) : nodes);
   const running = nodes.filter((node) => !judge.down.has(node));
   const machines = machinesOf(
@@ -106,8 +106,8 @@ function* findingSplit(judge: StopJudge, waves: readonly Stop[]): Generator<void
 }
 
 /** Returns the zone, or the widest other domain, that has the stores of a stop and none of its nodes elsewhere. */
-export function domainOfStop({ cluster }: StopJudge, { machines }: Stop): string | undefined {
-  const level = cluster.levels.find((one) => !isMachineLevel(one));
+export function domainOfStop({ described }: StopJudge, { machines }: Stop): string | undefined {
+  const level = described.levels.find((one) => !isMachineLevel(one));
   // Only a guess says where such a Pod runs.
   if (level === undefined || machines.some(({ kind }) => kind === 'pod')) return undefined;
   const nodes = machines.flatMap((machine) => machine.nodes);
@@ -120,14 +120,17 @@ export function domainOfStop({ cluster }: StopJudge, { machines }: Stop): string
 }
 
 /** Returns what the files leave open about the cluster as a whole, or about the nodes in these domains. */
-export function doubtOf({ cluster, models }: StopJudge, domains: readonly FailedDomain[]): Doubt | undefined {
-  const missing = models[0].byRole.stores.length === 0 ? ['TiKV'] : cluster.missing;
+export function doubtOf(
+  { described, models }: StopJudge,
+  domains: readonly FailedDomain[],
+): Doubt | undefined {
+  const missing = models[0].byRole.stores.length === 0 ? ['TiKV'] : described.missing;
   if (missing.length > 0)
     return { what: 'nodes', why: message(messages.missing, { missing: listOf(missing) }) };
-  const gap = stateGapOf(asDeployed(cluster.source.cluster));
+  const gap = stateGapOf(asDeployed(described.source.cluster));
   if (gap !== undefined) return { what: 'states', why: gap };
   const isGuess =
-    wideDomains(domains).length > 0 && podsWithAssumedZone(cluster.demand.subject.cluster).length > 0;
+    wideDomains(domains).length > 0 && podsWithAssumedZone(described.demand.subject.cluster).length > 0;
   return isGuess ? { what: 'zones', why: message(messages.guessedPods) } : undefined;
 }
 

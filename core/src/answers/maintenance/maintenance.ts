@@ -55,22 +55,22 @@ const waitsMs = { stores: 10 * 60_000, others: 2 * 60_000 };
 
 /** Returns the answer, yielding every few milliseconds. Unknown names and rules that cannot be judged are a problem. */
 export function* planningMaintenance(
-  cluster: Description,
+  described: Description,
   { language, stop, forMs = defaultStopMs, down = [] }: MaintenanceRequest,
 ): Generator<void, Result<MaintenanceResult>> {
-  const failed = downDomains(cluster, down);
+  const failed = downDomains(described, down);
   if (!failed.ok) return failed;
-  const judge = StopJudge.of(cluster, failed.result, forMs);
+  const judge = StopJudge.of(described, failed.result, forMs);
   if (judge === undefined) {
-    const problem = whyNotComputable(survivalClasses(cluster));
+    const problem = whyNotComputable(survivalClasses(described));
     return problem ? { ok: false, problem } : refused(messages.refusedRules);
   }
-  const named = stop === undefined ? undefined : namedParts(judge.cluster, stop);
+  const named = stop === undefined ? undefined : namedParts(judge.described, stop);
   if (named?.ok === false) return named;
   const findings = yield* findingWaves(judge, named?.result ?? [], failed.result);
   // Missing replicas do not bear on a stop without TiKV.
-  const ignoresData = storesOf(findings.machines).length === 0 && outageNow(cluster) === undefined;
-  const result = ignoresData ? resultOf(findings) : withOutageFirst(resultOf(findings), cluster);
+  const ignoresData = storesOf(findings.machines).length === 0 && outageNow(described) === undefined;
+  const result = ignoresData ? resultOf(findings) : withOutageFirst(resultOf(findings), described);
   return { ok: true, result: rendered<MaintenanceResult>(result, language) };
 }
 
@@ -85,9 +85,9 @@ export function safetyFor(
 
 function resultOf(findings: Findings): Unrendered<MaintenanceResult> {
   const { judge, named, kind, down, together } = findings;
-  const { cluster, forMs } = judge;
+  const { described, forMs } = judge;
   const work: Work = {
-    cluster,
+    described,
     down: judge.down,
     forMs,
     waves: findings.waves.map(({ machines, after }) => ({ machines, pinsLeaders: after.pinsLeaders })),
@@ -101,8 +101,8 @@ function resultOf(findings: Findings): Unrendered<MaintenanceResult> {
   const [main, ...others] = judge.models;
   return {
     schema: 'regionwise/maintenance/1',
-    cluster: cluster.name,
-    path: cluster.path,
+    cluster: described.name,
+    path: described.path,
     outcome,
     stop: named.map(({ path }) => path),
     forMs,
@@ -114,7 +114,7 @@ function resultOf(findings: Findings): Unrendered<MaintenanceResult> {
     blocked: findings.blocked.flatMap((stop) => blockedMachineOf(judge, stop)),
     down,
     totalMs: sum(waves.map(({ ms }) => ms)),
-    next: kind === 'pod' ? [locationStep(commandTargetOf(cluster, []))] : [],
+    next: kind === 'pod' ? [locationStep(commandTargetOf(described, []))] : [],
     assumptions: [
       message(messages.waits, {
         stores: printDuration(waitsMs.stores),

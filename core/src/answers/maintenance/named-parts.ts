@@ -29,17 +29,17 @@ const messages = {
 const maxSuggestions = 3;
 
 /** Returns the domains that the comma-separated lists name, or a problem for the first part that is no set of nodes. */
-export function namedParts(cluster: Description, lists: readonly string[]): Result<FailedDomain[]> {
+export function namedParts(described: Description, lists: readonly string[]): Result<FailedDomain[]> {
   const paths = lists
     .flatMap((list) => list.split(',').map((path) => path.trim()))
     .filter((path) => path !== '');
   const names = [
-    ...new Set(cluster.nodes.map(({ kubernetesNode, machineName }) => kubernetesNode ?? machineName)),
+    ...new Set(described.nodes.map(({ kubernetesNode, machineName }) => kubernetesNode ?? machineName)),
   ];
   if (paths.length === 0) return refused(messages.nothing, { example: names[0] ?? '10.0.1.1' });
   const domains = new Map<string, FailedDomain>();
   for (const path of paths) {
-    const resolved = resolvePart(cluster, path, names);
+    const resolved = resolvePart(described, path, names);
     if (!resolved.ok) return resolved;
     for (const domain of resolved.result) domains.set(domain.path.toLowerCase(), domain);
   }
@@ -47,20 +47,20 @@ export function namedParts(cluster: Description, lists: readonly string[]): Resu
 }
 
 function resolvePart(
-  cluster: Description,
+  described: Description,
   path: string,
   names: readonly string[],
 ): Result<readonly FailedDomain[]> {
   // A machine keeps the name that the user typed, even if a label names the same nodes.
-  const resolved = resolveFailure(cluster, names.includes(path) ? `machine=${path}` : path);
+  const resolved = resolveFailure(described, names.includes(path) ? `machine=${path}` : path);
   if (resolved.ok) return resolved.result.some(isBucket) ? refused(messages.bucket) : resolved;
   if (/^link\s*=/i.test(path)) return refused(messages.link, { path });
   if (path.toLowerCase() === bucketPath) return refused(messages.bucket);
   const name = path.replace(/^machine\s*=\s*/i, '');
-  const isKind = [...cluster.levels, ...builtInDomainKinds].some(
+  const isKind = [...described.levels, ...builtInDomainKinds].some(
     (kind) => kind.toLowerCase() === name.toLowerCase(),
   );
-  const isAmbiguous = listDomains(cluster).some((domain) =>
+  const isAmbiguous = listDomains(described).some((domain) =>
     domain.path.toLowerCase().endsWith(`=${path.toLowerCase()}`),
   );
   if (name.includes('=') || name === '' || isKind || isAmbiguous) return resolved;

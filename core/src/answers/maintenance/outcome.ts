@@ -91,7 +91,7 @@ export function maintenanceOutcome(findings: Findings): UnrenderedOutcome {
 
 /** Returns the conditions of a verdict on these stops. `headlinesFor` words a breach, whose reason is the clause `why`. */
 export function stopChecks(
-  { judge: { cluster }, doubt, kind }: Pick<Findings, 'judge' | 'doubt' | 'kind'>,
+  { judge: { described }, doubt, kind }: Pick<Findings, 'judge' | 'doubt' | 'kind'>,
   stops: readonly Stop[],
   headlinesFor: (status: StopBreach['status'], why: Message) => readonly Message[],
 ): Check[] {
@@ -100,11 +100,11 @@ export function stopChecks(
   const holding = lossConditions.filter(
     (what) =>
       what !== 'repair' &&
-      (!['tiflash', 'tiproxy'].includes(what) || cluster.nodes.some(({ role }) => role === what)),
+      (!['tiflash', 'tiproxy'].includes(what) || described.nodes.some(({ role }) => role === what)),
   );
   const restsOf = (name: ConditionName) =>
     holding
-      .flatMap((what) => (what === name ? lossAssumptions(cluster, what, losses) : []))
+      .flatMap((what) => (what === name ? lossAssumptions(described, what, losses) : []))
       // The answer covers only the Pods, wherever they run.
       .filter(({ shown }) => kind !== 'pod' || !['pods:nodes', 'zones:unnamed'].includes(shown?.topic ?? ''));
   return [
@@ -123,7 +123,7 @@ export function stopChecks(
         status,
         headlines: headlinesFor(status, why),
         reason: why,
-        guess: guess && guessNoteOf(cluster, guess),
+        guess: guess && guessNoteOf(described, guess),
       },
     })),
     ...holding.flatMap((what) =>
@@ -174,7 +174,7 @@ function headlinesOf(findings: Findings): Record<'safe' | 'failed' | 'unknown', 
   const several = !isOnePart && names.length > 1;
   const what =
     isOnePart && !isMachine
-      ? partName(part.path, { withLevel: true, among: judge.cluster.nodes })
+      ? partName(part.path, { withLevel: true, among: judge.described.nodes })
       : several
         ? message(messages.these, { machines: machinesName(names, kind) })
         : machinesName(names, kind);

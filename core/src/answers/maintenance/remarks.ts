@@ -80,9 +80,9 @@ export function maintenanceRemarks(findings: Findings, precautions: Precautions)
     ...todo(
       'locate',
       isOpen &&
-        !judge.cluster.isKubernetes &&
+        !judge.described.isKubernetes &&
         unlocatedNodes(findings).length > 0 &&
-        message(messages.locate, { file: planPath(judge.cluster.path) }),
+        message(messages.locate, { file: planPath(judge.described.path) }),
     ),
     ...todo('ask-pd', needsRegions && message(messages.askPd)),
     ...todo(
@@ -108,7 +108,7 @@ export function maintenanceRemarks(findings: Findings, precautions: Precautions)
       kind === 'pod' &&
         paragraph([
           message(messages.onlyPods),
-          ...(judge.cluster.kind === 'operator-v2' ? [message(messages.placeholders)] : []),
+          ...(judge.described.kind === 'operator-v2' ? [message(messages.placeholders)] : []),
         ]),
       doubt?.what === 'zones' && together && waves.length > 0 && message(messages.guessedPods),
     ),
@@ -170,7 +170,7 @@ function unlocatedNodes({ named }: Findings): Node[] {
 
 function doubtClause({ judge }: Findings, { breach }: StopTrouble): Message {
   const lacksPd = breach.what === 'pd' && judge.models[0].byRole.pd.length === 0;
-  return lacksPd ? unknownLocation(judge.cluster, []) : breach.why;
+  return lacksPd ? unknownLocation(judge.described, []) : breach.why;
 }
 
 function quorumSentence({ judge: { models }, waves }: Findings): Message {

@@ -38,29 +38,29 @@ export class StopJudge {
   private readonly logFills: ReturnType<typeof logFillTestOf>;
 
   private constructor(
-    readonly cluster: Description,
+    readonly described: Description,
     readonly models: Models,
     failed: readonly FailedDomain[],
     readonly forMs: number,
   ) {
-    this.down = new Set([...absentNodes(cluster).silent, ...failed.flatMap(({ nodes }) => nodes)]);
-    this.logFills = logFillTestOf(cluster, forMs);
+    this.down = new Set([...absentNodes(described).silent, ...failed.flatMap(({ nodes }) => nodes)]);
+    this.logFills = logFillTestOf(described, forMs);
   }
 
   /** Returns undefined if the failures of this cluster cannot be computed. The `down` domains are down already. */
-  static of(described: Description, down: readonly FailedDomain[], forMs: number): StopJudge | undefined {
+  static of(stated: Description, down: readonly FailedDomain[], forMs: number): StopJudge | undefined {
     // A stop meets the load that runs, whatever the plan file aims at. That description has its own nodes.
-    const cluster = atMeasuredQps(described) ?? described;
+    const described = atMeasuredQps(stated) ?? stated;
     const own = (some: readonly Node[]) =>
-      some.flatMap((node) => cluster.nodes[described.nodes.indexOf(node)] ?? []);
+      some.flatMap((node) => described.nodes[stated.nodes.indexOf(node)] ?? []);
     const failed = down.map(({ path, nodes, possibleNodes }) => ({
       path,
       nodes: own(nodes),
       possibleNodes: own(possibleNodes),
     }));
     const models =
-      modelsToJudge(cluster, 'sample') && acceptedModels(survivalModels(cluster, failed))?.sample;
-    return models && new StopJudge(cluster, models, failed, forMs);
+      modelsToJudge(described, 'sample') && acceptedModels(survivalModels(described, failed))?.sample;
+    return models && new StopJudge(described, models, failed, forMs);
   }
 
   /** Judges the machines together. `possibleNodes` have no known location, and may stop with them. */
@@ -136,8 +136,8 @@ export class StopJudge {
     { loss, logFillsAt }: SharedState,
   ): Stop {
     const after = afterStop(this.models, stopped, domain, loss, this.down);
-    const breaches = stopBreachesOf(this.cluster, after, logFillsAt);
-    const loads = statedLoadsOf(this.cluster, after);
+    const breaches = stopBreachesOf(this.described, after, logFillsAt);
+    const loads = statedLoadsOf(this.described, after);
     return { machines, status: breaches[0]?.status ?? 'ok', breaches, after, loads };
   }
 }

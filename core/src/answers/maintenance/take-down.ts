@@ -42,15 +42,15 @@ const messages = {
  * as down, or if they are in the `simulated` domains. A machine that is down gets no answer.
  */
 export function* judgingTakeDowns(
-  cluster: Description,
+  described: Description,
   simulated: readonly FailedDomain[],
   language: Language,
 ): Generator<void, Map<string, TakeDown>> {
   const takeDowns = new Map<string, TakeDown>();
-  const judge = StopJudge.of(cluster, simulated, defaultStopMs);
+  const judge = StopJudge.of(described, simulated, defaultStopMs);
   if (judge === undefined) return takeDowns;
   // A Pod is asked about without its Node.
-  const byName = groupBy(judge.cluster.nodes, ({ machineName }) => machineName);
+  const byName = groupBy(judge.described.nodes, ({ machineName }) => machineName);
   const machines = [...byName.values()].flatMap((nodes) =>
     machinesOf(
       nodes.filter((node) => !judge.down.has(node)),
@@ -58,7 +58,7 @@ export function* judgingTakeDowns(
     ),
   );
   const doubt = doubtOf(judge, simulated);
-  const downNotes = countedAsDown(cluster, simulated);
+  const downNotes = countedAsDown(described, simulated);
   for (const [{ kind, nodes }, stop] of yield* judge.judgingEach(machines)) {
     const checks = stopChecks({ judge, doubt, kind }, [stop], (status, why) => [
       message(answers[status], { why }),
@@ -90,9 +90,9 @@ export function takeDownLines({ status, answer, notes }: TakeDown, language: Lan
 }
 
 /** Returns sentences that name what already counts as down. */
-function countedAsDown(cluster: Description, simulated: readonly FailedDomain[]): Message[] {
-  const downInFiles = [...absentNodes(cluster).silent].map(({ name }) => name);
-  const simulatedNames = simulated.map(({ path }) => partName(path, { among: cluster.nodes }));
+function countedAsDown(described: Description, simulated: readonly FailedDomain[]): Message[] {
+  const downInFiles = [...absentNodes(described).silent].map(({ name }) => name);
+  const simulatedNames = simulated.map(({ path }) => partName(path, { among: described.nodes }));
   const sentences = [
     ...(downInFiles.length > 0 ? [message(messages.down, { names: abbreviatedList(downInFiles) })] : []),
     ...(simulatedNames.length > 0

@@ -62,7 +62,7 @@ class WavePacker {
     private readonly judge: StopJudge,
     private readonly alone: ReadonlyMap<Machine, Stop>,
   ) {
-    this.levels = storesInGuessedZones(judge.models[0]) ? [] : judge.cluster.levels;
+    this.levels = storesInGuessedZones(judge.models[0]) ? [] : judge.described.levels;
   }
 
   /** Packs machines that share their first `depth` location labels. */

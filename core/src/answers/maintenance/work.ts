@@ -18,7 +18,7 @@ export interface PlannedWave {
 
 /** The waves in their order, with what their commands need to know. */
 export interface Work {
-  readonly cluster: Description;
+  readonly described: Description;
   /** The nodes that are down already. */
   readonly down: ReadonlySet<Node>;
   /** The time that each machine stays off. */
@@ -39,11 +39,11 @@ export function isPaused({ spec }: PodSet): boolean {
   return booleanOf(textAt(spec, 'paused') ?? '') === true;
 }
 
-export function precautionsOf({ cluster, forMs, waves }: Work): Precautions {
-  const fromMs = cluster.view.config.schedule.maxStoreDownMs;
+export function precautionsOf({ described, forMs, waves }: Work): Precautions {
+  const fromMs = described.view.config.schedule.maxStoreDownMs;
   const stopsStores = waves.some(({ machines }) => machines.some(({ nodes }) => nodes.some(holdsRegions)));
   const toMs = stopsStores ? longerDownTimeMs(forMs, fromMs) : undefined;
-  const written = cluster.source.cluster;
+  const written = described.source.cluster;
   return {
     downTime: toMs === undefined ? undefined : { fromMs, toMs },
     pausesFailover:

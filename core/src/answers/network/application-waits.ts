@@ -15,13 +15,13 @@ const messages = {
 };
 
 /** Returns the mean waits in ms. The loss of a site is worked out only if the sites are far apart. */
-export function applicationWaitsOf(cluster: Description, language: Language): ApplicationWaits {
-  const { network } = cluster;
+export function applicationWaitsOf(described: Description, language: Language): ApplicationWaits {
+  const { network } = described;
   if (!isServing(network)) return { waits: null };
   const waits = meanWaitsOf(network);
   if (!hasLongLink(network)) return { waits };
   const [first, second] = network.application.places;
-  const loss = worstSiteLoss(cluster);
+  const loss = worstSiteLoss(described);
   const isLonger = loss && loss.writeMs > waits.writeMs && differsNoticeably(loss.writeMs, waits.writeMs);
   const [assumed] = network.links.all().some((link) => link.isAssumed && isLong(link))
     ? assumedRoundTrips(network)

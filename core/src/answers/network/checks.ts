@@ -35,27 +35,27 @@ const messages = {
 };
 
 /** Returns the judge's conditions on whether service continues without the domains `down`. */
-export function downChecks(cluster: Description, down: readonly FailedDomain[]): Check[] {
+export function downChecks(described: Description, down: readonly FailedDomain[]): Check[] {
   if (down.length === 0) return [];
   const notJudged: Check = { what: 'quorums', trouble: trouble('unknown', message(messages.notJudged)) };
-  return serviceChecks(cluster, down) ?? [notJudged];
+  return serviceChecks(described, down) ?? [notJudged];
 }
 
 /** Returns the conditions that the waits can be told, and that no link is busy. */
-export function linkChecks(cluster: Description, network: Network, serves: boolean): Check[] {
+export function linkChecks(described: Description, network: Network, serves: boolean): Check[] {
   const notServing = { ...trouble('unknown', message(messages.notServing)), weight: -1 };
   const waits: Check = {
     what: 'waits',
-    trouble: serves ? tooFewServers(cluster, network) : notServing,
+    trouble: serves ? tooFewServers(described, network) : notServing,
     rests: assumedRoundTrip(network),
   };
-  const links = serves ? busyLinkCheck(cluster.demand, network) : undefined;
+  const links = serves ? busyLinkCheck(described.demand, network) : undefined;
   return links ? [links, waits] : [waits];
 }
 
 /** Returns a warning if the waits take the application to use servers that cannot carry it. */
-function tooFewServers(cluster: Description, network: Network): Trouble | undefined {
-  return network === cluster.network && besideOverload(cluster)
+function tooFewServers(described: Description, network: Network): Trouble | undefined {
+  return network === described.network && besideOverload(described)
     ? trouble('warning', message(messages.tooFew))
     : undefined;
 }

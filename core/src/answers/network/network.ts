@@ -62,28 +62,28 @@ export function networkWithout({ network }: Description, down: readonly FailedDo
 }
 
 /** Returns the answer for a cluster in which the domains `down` have failed, and nothing is repaired yet. */
-export function networkAnswer(cluster: Description, down: readonly FailedDomain[] = []): NetworkAnswer {
-  const network = networkWithout(cluster, down);
-  const ofService = downChecks(cluster, down);
+export function networkAnswer(described: Description, down: readonly FailedDomain[] = []): NetworkAnswer {
+  const network = networkWithout(described, down);
+  const ofService = downChecks(described, down);
   const serves = isServing(network) && ofService.every(({ trouble }) => trouble?.status !== 'failed');
   const listed = listedSites(network);
-  const traffic = linkTrafficOf(cluster.demand, network);
+  const traffic = linkTrafficOf(described.demand, network);
   const headlines = serves ? waitHeadlines(network, down) : [];
   const [sentence] = headlines;
   const siteCount = network.sites.all.length;
-  const remarks = networkRemarks(cluster, network, serves);
+  const remarks = networkRemarks(described, network, serves);
   const answer: NetworkAnswer = {
     schema: 'regionwise/network/1',
-    outcome: verdictOf([...ofService, ...linkChecks(cluster, network, serves)], headlines),
-    cluster: cluster.name,
-    path: cluster.path,
+    outcome: verdictOf([...ofService, ...linkChecks(described, network, serves)], headlines),
+    cluster: described.name,
+    path: described.path,
     down: down.map(({ path }) => path),
     siteCount,
     application: sentence
       ? {
           sites: network.application.places.map(({ site }) => site.name),
           ...meanWaitsOf(network),
-          afterLoss: down.length === 0 ? lossResult(worstSiteLoss(cluster)) : null,
+          afterLoss: down.length === 0 ? lossResult(worstSiteLoss(described)) : null,
           sentence,
         }
       : null,
@@ -100,15 +100,18 @@ export function networkAnswer(cluster: Description, down: readonly FailedDomain[
       })),
     notes: remarks.textsOf('notes'),
     ...remarks.field,
-    assumptions: [...networkAssumptionsOf(serves ? network : cluster.network), ...cluster.commonAssumptions],
+    assumptions: [
+      ...networkAssumptionsOf(serves ? network : described.network),
+      ...described.commonAssumptions,
+    ],
   };
-  return withOutageFirst(answer, cluster);
+  return withOutageFirst(answer, described);
 }
 
 /** Returns what the answer says besides its figures. */
-function networkRemarks(cluster: Description, network: Network, serves: boolean) {
-  const { nodes } = cluster;
-  const overload = serves && network === cluster.network && besideOverload(cluster);
+function networkRemarks(described: Description, network: Network, serves: boolean) {
+  const { nodes } = described;
+  const overload = serves && network === described.network && besideOverload(described);
   const { sites, links, leaders, application } = network;
   const siteCount = sites.all.length;
   const leading = leaders.filter(({ share }) => share > 0).map(({ site }) => site.name);
@@ -117,7 +120,7 @@ function networkRemarks(cluster: Description, network: Network, serves: boolean)
     sites: listOf(leading, 'or'),
   });
   const { length: count } = application.places;
-  const outranked = outrankedVariables(cluster).flatMap(({ name, sentence }) =>
+  const outranked = outrankedVariables(described).flatMap(({ name, sentence }) =>
     name === replicaReadVariable ? sentence : [],
   );
   // biome-ignore format: a table

@@ -18,16 +18,16 @@ export interface SiteLoss extends Waits {
 }
 
 /** Returns the sites whose loss the judge does not find to stop service, each with the ids of its nodes. */
-export const survivedSites = remembered((cluster: Description) => {
-  const { sites } = cluster.network;
-  const models = sites.all.length > 1 ? modelsToJudge(cluster, 'formulas') : undefined;
+export const survivedSites = remembered((described: Description) => {
+  const { sites } = described.network;
+  const models = sites.all.length > 1 ? modelsToJudge(described, 'formulas') : undefined;
   if (models === undefined) return [];
-  const byRole = nodesByRole(cluster.nodes);
+  const byRole = nodesByRole(described.nodes);
   return sites.all.flatMap((site) => {
-    const nodes = nodesAt(cluster.nodes, sites, site);
+    const nodes = nodesAt(described.nodes, sites, site);
     const path = [...site.path].map((label) => label.join('=')).join('/');
     const after = afterLoss(models, [toFailureDomain(byRole, { path, nodes, possibleNodes: [] })]);
-    return nodes.every(({ isDown }) => isDown) || breachesBeforeRepair(cluster, after).some(isOutage)
+    return nodes.every(({ isDown }) => isDown) || breachesBeforeRepair(described, after).some(isOutage)
       ? []
       : { site, ids: new Set(nodes.map(({ id }) => id)) };
   });
@@ -38,10 +38,10 @@ export const survivedSites = remembered((cluster: Description) => {
  * write decides. `network` may be the cluster's network with other leaders.
  */
 export function worstSiteLoss(
-  cluster: Description,
-  network: Network = cluster.network,
+  described: Description,
+  network: Network = described.network,
 ): SiteLoss | undefined {
-  return survivedSites(cluster)
+  return survivedSites(described)
     .flatMap(({ site, ids }) => {
       const left = withNodesDown(network, ids);
       return isServing(left) ? { site, ...meanWaitsOf(left) } : [];

@@ -43,14 +43,14 @@ export function isOverload(shortfall: Shortfall): boolean {
  * shortfalls.
  */
 export function judgeShortfalls(
-  cluster: Description,
+  described: Description,
   shortfalls: readonly Shortfall[],
   month: number,
 ): Judgement | undefined {
-  const certain = shortfalls.filter((candidate) => unknownIfGuessed(cluster, candidate) === undefined);
+  const certain = shortfalls.filter((candidate) => unknownIfGuessed(described, candidate) === undefined);
   const shortfall = certain.find(({ failure }) => failure === undefined) ?? certain[0];
-  if (shortfall === undefined) return shortfalls[0] && unknownIfGuessed(cluster, shortfalls[0]);
-  const sentence = shortfallMessage(cluster, shortfall);
+  if (shortfall === undefined) return shortfalls[0] && unknownIfGuessed(described, shortfalls[0]);
+  const sentence = shortfallMessage(described, shortfall);
   return {
     status: 'missed',
     cause: 'capacity',
@@ -65,7 +65,7 @@ export function judgeShortfalls(
  * default reserve.
  */
 export function judgeReserve(
-  cluster: Description,
+  described: Description,
   { usages, shortfalls: allShortfalls }: Capacity,
   month: number,
 ): Judgement {
@@ -77,13 +77,13 @@ export function judgeReserve(
     (shortfall) => needsNodes(shortfall) && shortfall.resource !== 'restore',
   );
   const judgements = [shortfalls.filter(isDisk), nodeShortfalls].flatMap(
-    (someShortfalls) => judgeShortfalls(cluster, someShortfalls, month) ?? [],
+    (someShortfalls) => judgeShortfalls(described, someShortfalls, month) ?? [],
   );
   const disks = usages.filter(isDisk);
   const unmet =
     judgements.find(({ status }) => status === 'missed') ??
     judgements[0] ??
-    disks.flatMap((disk) => unknownIfGuessed(cluster, disk) ?? [])[0];
+    disks.flatMap((disk) => unknownIfGuessed(described, disk) ?? [])[0];
   if (unmet !== undefined) return unmet;
   if (disks.length === 0) return { status: 'unknown', missing: 'workload', message: message(messages.data) };
   const share = printShare(1 - Math.max(...disks.map(({ use }) => use)));
@@ -92,21 +92,21 @@ export function judgeReserve(
 
 /** Returns an `unknown` judgement if the usage rests on a guess, and otherwise undefined. */
 export function unknownIfGuessed(
-  cluster: Description,
+  described: Description,
   { isAssumed, component, resource, mean, limit }: Usage,
 ): Judgement | undefined {
   const args = { name: componentNames[component], resource: message(resourceNames[resource]) };
   // `isAssumed` is true if the capacity of the busiest node is a guess. CPU capacity counts as known if a file gives
   // the number of cores.
   const areCoresKnown =
-    resource === 'cpu' && cluster.demand.subject.shapes[roleOf(component)].cpuCores !== undefined;
+    resource === 'cpu' && described.demand.subject.shapes[roleOf(component)].cpuCores !== undefined;
   if (isAssumed && !areCoresKnown)
     return { status: 'unknown', missing: 'hardware', message: message(messages.hardware, args) };
   // The result is unknown if the split of the data among the placement rules is a guess, and the mean use over all
   // nodes is within the limit. Another split could then fit.
   if (
-    cluster.areSharesAssumed &&
-    cluster.demand.subject.cluster.placement !== undefined &&
+    described.areSharesAssumed &&
+    described.demand.subject.cluster.placement !== undefined &&
     component === 'tikv' &&
     mean <= limit
   )
@@ -115,7 +115,7 @@ export function unknownIfGuessed(
 }
 
 function shortfallMessage(
-  cluster: Description,
+  described: Description,
   { scope, use, limit, resource, failure }: Shortfall,
 ): Message {
   const args = {
@@ -127,7 +127,7 @@ function shortfallMessage(
   if (failure === undefined) return message(messages.allUp, args);
 
   // The last key is the level whose failure the cluster must tolerate.
-  const level = levelWord(placedFleetOf(cluster).tolerance.keys.at(-1) ?? 'host');
+  const level = levelWord(placedFleetOf(described).tolerance.keys.at(-1) ?? 'host');
   return message(messages.failed, {
     ...args,
     // An empty `failure` stands for any one domain of the level.

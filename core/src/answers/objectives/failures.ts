@@ -90,7 +90,7 @@ export function judgeWrites(safety: SafetyJudgement, level: string): Judgement {
  * failure of each kind.
  */
 export function* judgingRecovery(
-  cluster: Description,
+  described: Description,
   safety: SafetyJudgement,
   level: string,
   wantedMs: number,
@@ -100,7 +100,7 @@ export function* judgingRecovery(
   if (fatal !== undefined) return { ...missed, failure: fatal.paths[0], message: message(messages.never) };
   let worst: { readonly ms: number; readonly failure?: string } = { ms: 0 };
   for (const failure of safety.examples) {
-    const simulated = yield* timingCrash(cluster, failure, 'known');
+    const simulated = yield* timingCrash(described, failure, 'known');
     if (!simulated.ok) return { status: 'unknown', message: simulated.problem };
     const ms = simulated.result.longestMs;
     if (ms === null) return { ...missed, failure, message: message(messages.never) };

@@ -25,12 +25,13 @@ const messages = {
 const queueingResources: readonly Resource[] = ['cpu', 'iops', 'disk-bandwidth', 'network', 'timestamps'];
 
 /** Returns today's p99 in ms, and the utilization of the busiest CPU (`use`). Without a known QPS, `use` is undefined. */
-export function modelledLatency(cluster: Description): Record<'p99' | 'use', Interval | undefined> {
-  const { subject } = cluster.demand;
+export function modelledLatency(described: Description): Record<'p99' | 'use', Interval | undefined> {
+  const { subject } = described.demand;
   // The `textbook` profile has no formula for latency, so `physical` is used instead.
-  const demand = subject.plan?.profile?.value === 'textbook' ? demandOf(subject, 'physical') : cluster.demand;
+  const demand =
+    subject.plan?.profile?.value === 'textbook' ? demandOf(subject, 'physical') : described.demand;
   // `cpu_skew` tells the formulas how unevenly the topology spreads the CPU load.
-  const sheet = demand.sheet.with([['cpu_skew', givenValue(cpuSkew(cluster, demand), sources.topology)]]);
+  const sheet = demand.sheet.with([['cpu_skew', givenValue(cpuSkew(described, demand), sources.topology)]]);
   return {
     p99: sheet.value('query_latency'),
     use: subject.workload.knowsQueries ? sheet.value('busiest_cpu_use') : undefined,
@@ -41,13 +42,13 @@ export function modelledLatency(cluster: Description): Record<'p99' | 'use', Int
  * Judges `objectives.p99`, or returns undefined if the plan has no such objective. The model gives a range of
  * latencies. The status is unknown unless the whole range meets the objective, or the whole range misses it.
  */
-export function judgeLatency(cluster: Description): Judgement | undefined {
-  const { subject } = cluster.demand;
+export function judgeLatency(described: Description): Judgement | undefined {
+  const { subject } = described.demand;
   const wanted = subject.plan?.objectives.p99?.value;
   if (wanted === undefined) return undefined;
-  const { use: busiestCpuUse, p99 } = modelledLatency(cluster);
+  const { use: busiestCpuUse, p99 } = modelledLatency(described);
   const args = { wanted: printFigure(wanted.mid, 'ms') };
-  const isSaturated = usesOf(cluster, 0, needsSampleOf(cluster)).some(
+  const isSaturated = usesOf(described, 0, needsSampleOf(described)).some(
     (usage) => usage.use >= 1 && queueingResources.includes(usage.resource),
   );
   if (isSaturated || (busiestCpuUse?.mid ?? 0) >= 1)

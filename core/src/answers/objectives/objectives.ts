@@ -45,39 +45,39 @@ const messages = {
 
 /** Judges the objectives under the load of `month` (0 is today). Recovery time and latency always use today's load. */
 export function* judgingObjectives(
-  cluster: Description,
+  described: Description,
   month: number,
   options: JudgeOptions = {},
 ): Generator<unknown, NamedObjectiveJudgement[]> {
-  const judgements = yield* judgingAtMiddle(cluster, month, options);
+  const judgements = yield* judgingAtMiddle(described, month, options);
   const loadBehind = ({ status, cause, shortfall }: Judgement) =>
     status === 'missed' && cause === 'capacity'
-      ? guessedLoadIn(cluster, shortfall?.resource ?? 'cpu', shortfall?.component ?? 'tidb')
+      ? guessedLoadIn(described, shortfall?.resource ?? 'cpu', shortfall?.component ?? 'tidb')
       : undefined;
   const only = judgements.filter(loadBehind).map(({ objective }) => objective);
   if (only.length === 0) return judgements;
-  const atLow = yield* judgingAtMiddle(atLowEnd(cluster), month, { ...options, only });
+  const atLow = yield* judgingAtMiddle(atLowEnd(described), month, { ...options, only });
   return judgements.map((judgement) => {
     const load = loadBehind(judgement);
     const proved = atLow.find(({ objective }) => objective === judgement.objective);
     if (load === undefined || proved?.status === 'missed') return judgement;
     const miss = trouble('failed', judgement.message);
-    return { ...judgement, unproved: guessedTrouble(cluster, guessOf(cluster, load), miss) };
+    return { ...judgement, unproved: guessedTrouble(described, guessOf(described, load), miss) };
   });
 }
 
 function* judgingAtMiddle(
-  cluster: Description,
+  described: Description,
   month: number,
   { only, depth = 'simulation' }: JudgeOptions,
 ): Generator<unknown, NamedObjectiveJudgement[]> {
-  const planObjectives = cluster.demand.subject.plan?.objectives;
+  const planObjectives = described.demand.subject.plan?.objectives;
   const objectiveNames = only ?? judgedObjectives.filter((name) => planObjectives?.[name] !== undefined);
   if (objectiveNames.length === 0) return [];
-  const fleet = placedFleetOf(cluster);
-  const capacity = judgeCapacity(fleet, cluster.demand, { month, end: 'mid' });
-  const judgements = yield* judgingFailures(cluster, objectiveNames, depth);
-  const overload = judgeShortfalls(cluster, capacity.shortfalls.filter(isOverload), month);
+  const fleet = placedFleetOf(described);
+  const capacity = judgeCapacity(fleet, described.demand, { month, end: 'mid' });
+  const judgements = yield* judgingFailures(described, objectiveNames, depth);
+  const overload = judgeShortfalls(described, capacity.shortfalls.filter(isOverload), month);
   const { status, cause = 'capacity' } = judgements.survive ?? {};
   // A definite overload replaces the judgement of `survive`, unless that judgement has a cause other than capacity. A
   // merely possible overload replaces it only if the objective is otherwise met.
@@ -86,9 +86,9 @@ function* judgingAtMiddle(
       ? cause === 'capacity'
       : overload !== undefined && (status ?? 'met') === 'met';
   if (doesOverloadDecide) judgements.survive = overload;
-  judgements.headroom = judgeReserve(cluster, capacity, month);
-  if (objectiveNames.includes('p99')) judgements.p99 = judgeLatency(cluster);
-  if (objectiveNames.includes('restore')) judgements.restore = judgeRestore(cluster, month);
+  judgements.headroom = judgeReserve(described, capacity, month);
+  if (objectiveNames.includes('p99')) judgements.p99 = judgeLatency(described);
+  if (objectiveNames.includes('restore')) judgements.restore = judgeRestore(described, month);
   return objectiveNames.flatMap((objective) => {
     const judgement = judgements[objective];
     return judgement === undefined ? [] : [{ objective, ...judgement }];
@@ -99,20 +99,20 @@ type Judgements = Partial<Record<JudgedObjective, Judgement | undefined>>;
 
 /** Judges the objectives about failures: `survive`, `rpo` and `rto`. */
 function* judgingFailures(
-  cluster: Description,
+  described: Description,
   objectiveNames: readonly JudgedObjective[],
   depth: JudgeOptions['depth'],
 ): Generator<unknown, Judgements> {
-  const { rto } = cluster.demand.subject.plan?.objectives ?? {};
+  const { rto } = described.demand.subject.plan?.objectives ?? {};
   const rtoMs = depth === 'simulation' && objectiveNames.includes('rto') ? rto?.value.mid : undefined;
   if (!objectiveNames.includes('survive') && !objectiveNames.includes('rpo') && rtoMs === undefined)
     return {};
   const sameForAll = (judgement: Judgement) => ({ survive: judgement, rpo: judgement, rto: judgement });
-  const { value: level, unit } = survivalWanted(cluster);
+  const { value: level, unit } = survivalWanted(described);
   if (unit === 'nothing') return sameForAll({ status: 'met', message: message(messages.nothing) });
-  const question = safetyQuestion(cluster, { require: level });
+  const question = safetyQuestion(described, { require: level });
   // If Raft's timeouts alone exceed `rto`, the objective is missed, and no simulation is needed to show that.
-  const rtoMissByTimeouts = rto && judgeRecoveryBound(cluster, rto.value.mid);
+  const rtoMissByTimeouts = rto && judgeRecoveryBound(described, rto.value.mid);
   if (depth === 'capacity') return { rto: rtoMissByTimeouts };
   if (!question.ok)
     return sameForAll({
@@ -121,7 +121,7 @@ function* judgingFailures(
       message: message(messages.noLevel, { level }),
     });
   const safety = yield* answeringSafetyWithReasons(
-    cluster,
+    described,
     question.result,
     depth === 'formulas' ? depth : 'sample',
   );
@@ -129,7 +129,8 @@ function* judgingFailures(
   return {
     survive: judgeSurvival(safety, levelName),
     rpo: judgeWrites(safety, levelName),
-    rto: rtoMs === undefined ? rtoMissByTimeouts : yield* judgingRecovery(cluster, safety, levelName, rtoMs),
+    rto:
+      rtoMs === undefined ? rtoMissByTimeouts : yield* judgingRecovery(described, safety, levelName, rtoMs),
   };
 }
 

@@ -51,12 +51,12 @@ const messages = {
  * otherwise `time`. Returns
  * undefined if the plan has no such objective.
  */
-export function judgeRestore(cluster: Description, month: number): Judgement | undefined {
-  const { subject, growing } = cluster.demand;
+export function judgeRestore(described: Description, month: number): Judgement | undefined {
+  const { subject, growing } = described.demand;
   const goalMs = subject.plan?.objectives.restore?.value.mid;
   if (goalMs === undefined) return undefined;
   const goalSeconds = goalMs / 1000;
-  const sheet = backupSheet(cluster, month);
+  const sheet = backupSheet(described, month);
   const mid = (name: string) => sheet.value(name)?.mid ?? 0;
   // `restore_time_least` is the duration with unlimited stores. It is undefined if the amount of data is unknown.
   if (sheet.value('restore_time_least') === undefined)
@@ -75,7 +75,7 @@ export function judgeRestore(cluster: Description, month: number): Judgement | u
       message: message(messages.never, { ...args, bytes, least: nextWholeMinute }),
     };
   }
-  const space = judgeSpace(cluster, month);
+  const space = judgeSpace(described, month);
   if (space) return space;
   if (isBeyond(restoreSeconds / goalSeconds, 1)) {
     const template = growing.data(month, 'mid') > 1 ? messages.lateInMonth : messages.late;
@@ -98,13 +98,13 @@ export function judgeRestore(cluster: Description, month: number): Judgement | u
 }
 
 /** Returns the miss if a store's even share of the data does not fit on its disk. If it fits today, that only warns. */
-function judgeSpace(cluster: Description, month: number): Judgement | undefined {
-  const disks = tooSmallForRestore(cluster, month);
+function judgeSpace(described: Description, month: number): Judgement | undefined {
+  const disks = tooSmallForRestore(described, month);
   const [tightest] = disks;
   if (tightest === undefined) return undefined;
-  const [today] = month === 0 ? disks : tooSmallForRestore(cluster, 0);
+  const [today] = month === 0 ? disks : tooSmallForRestore(described, 0);
   const { restoredBytes, sizeBytes } = today ?? tightest;
-  const { subject } = cluster.demand;
+  const { subject } = described.demand;
   const families = familiesOf(subject.cluster, subject.plan);
   const leastBytes = Math.max(...disks.map((disk) => disk.leastBytes));
   // Two digits, rounded up.

@@ -48,7 +48,7 @@ export function statesOf(ending: Ending, figures: SimulatedFigures): AfterLoss[]
     if (after === undefined) return [];
     // PD repairs only a loss that lasts, and with the nodes and the settings of the end.
     const repair = loss.lasts
-      ? repairAfterNamedLoss(clusterOf(script, { ...lastPeriod, settings: stage.pd.cluster }), loss.domains)
+      ? repairAfterNamedLoss(clusterOf(script, { ...lastPeriod, settings: stage.pd.described }), loss.domains)
       : undefined;
     return { ...loss, after: withFields(after, { repair }) };
   });
@@ -83,7 +83,7 @@ export function lastingRepairPrice(ending: Ending): Message | undefined {
   const { script, lastPeriod, stage } = ending;
   const loss = lossesOf(ending).find(({ lasts }) => lasts);
   if (loss === undefined || lastPeriod.noQuorum > 0 || lastPeriod.service.pd === 'lost') return undefined;
-  return namedRepairPrice(clusterOf(script, { ...lastPeriod, settings: stage.pd.cluster }), loss.domains);
+  return namedRepairPrice(clusterOf(script, { ...lastPeriod, settings: stage.pd.described }), loss.domains);
 }
 
 /** Returns true if a script begins with a permanent loss of nodes, and after that changes nothing but PD's settings. */
@@ -111,12 +111,12 @@ function lossesOf({ stage, failures, lastPeriod }: Ending) {
 
 /** Returns the description of the cluster with the nodes and the settings of a period. */
 export function clusterOf(
-  { start, cluster }: Script,
+  { start, described }: Script,
   { settings, members }: Pick<Period, 'settings' | 'members'>,
 ): Description {
   const isMember = new Set(members);
   if (
-    settings === cluster &&
+    settings === described &&
     members.length === start.nodes.length &&
     start.nodes.every((node) => isMember.has(node))
   )
@@ -180,14 +180,14 @@ function measuredStateOf(ending: Ending, { unavailable, outage, load, repair }: 
 
 /** Returns whether TiFlash answers queries in one period of a simulation. */
 export function tiflashDuring(
-  cluster: Description,
+  described: Description,
   { members, serving, domains, reach }: Period,
 ): AfterLoss['tiflash'] {
   const nodes = members.filter(({ role }) => role === 'tiflash');
   const lost = new Set(nodes.filter((node) => !serving.includes(node)));
   return worstTiflash([
-    tiflashAfter(cluster, nodes, lost, new Set(perhapsFailed(domains, 'tiflash')), domains),
-    reach ? tiflashBehindCuts(cluster, nodes, reach) : 'serves',
+    tiflashAfter(described, nodes, lost, new Set(perhapsFailed(domains, 'tiflash')), domains),
+    reach ? tiflashBehindCuts(described, nodes, reach) : 'serves',
   ]);
 }
 
@@ -195,8 +195,8 @@ export function tiflashDuring(
  * Returns TiFlash's worst state in these periods. `if-apart` means that TiFlash serves only if its replicas are in
  * different locations.
  */
-function worstTiflashState(cluster: Description, periods: readonly Period[]): AfterLoss['tiflash'] {
-  return worstTiflash(periods.map((period) => tiflashDuring(cluster, period)));
+function worstTiflashState(described: Description, periods: readonly Period[]): AfterLoss['tiflash'] {
+  return worstTiflash(periods.map((period) => tiflashDuring(described, period)));
 }
 
 /**
@@ -204,7 +204,7 @@ function worstTiflashState(cluster: Description, periods: readonly Period[]): Af
  * before the simulation are left out. Returns undefined without operations.
  */
 export function duringOperations(ending: Ending, operations: readonly Progress[]): AfterLoss | undefined {
-  const { stage, cluster } = ending;
+  const { stage, described } = ending;
   const periods = stage.periods.filter(({ tMs }) =>
     operations.some(({ startsMs = 0, endsMs = 0 }) => tMs >= startsMs && tMs < endsMs),
   );
@@ -219,7 +219,7 @@ export function duringOperations(ending: Ending, operations: readonly Progress[]
   return {
     quorums: allServed,
     service: { ...first.service, pd: 'quorum', tidb: 1, tiproxy },
-    tiflash: restartsRole('tiflash') ? worstTiflashState(cluster, periods) : 'serves',
+    tiflash: restartsRole('tiflash') ? worstTiflashState(described, periods) : 'serves',
     load: {
       busy: busyPeaksOf(risingLoad),
       possiblyOverloadedRoles: [],
@@ -283,12 +283,12 @@ export function undecidedRoles(ending: Ending): Role[] {
 }
 
 /** Returns the roles that are overloaded at some moment if their nodes of unknown location have failed too. */
-function rolesMaybeOverloaded({ stage, script: { cluster } }: Ending): Role[] {
+function rolesMaybeOverloaded({ stage, script: { described } }: Ending): Role[] {
   const roles = stage.periods.flatMap(({ domains, serving }) => {
     const maybeFailed = new Set(domains.flatMap((domain) => domain.possibleNodes));
     return maybeFailed.size === 0
       ? []
-      : loadAfter(cluster, new Set(cluster.nodes.filter((node) => !serving.includes(node))), maybeFailed)
+      : loadAfter(described, new Set(described.nodes.filter((node) => !serving.includes(node))), maybeFailed)
           .possiblyOverloadedRoles;
   });
   return [...new Set(roles)];

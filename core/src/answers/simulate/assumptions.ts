@@ -51,8 +51,8 @@ const messages = {
 
 export function simulationAssumptionsOf(ending: Ending): Message[] {
   const { script, layout, healsMs, stage } = ending;
-  const { cluster } = script;
-  const { assumptions, dumps, areSharesAssumed, classes, data, version } = cluster;
+  const { described } = script;
+  const { assumptions, dumps, areSharesAssumed, classes, data, version } = described;
   // `regions` are the simulated Regions, each of which stands for `weight` real ones. `isDumped` is true if they come
   // from a dump.
   const { regions, weight, isDumped } = layout;
@@ -60,23 +60,23 @@ export function simulationAssumptionsOf(ending: Ending): Message[] {
     ...(data.assumedFill ? [message(messages.fill, { fill: printShare(data.assumedFill) })] : []),
     ...(dumps.length > 0 && !isDumped ? [message(messages.expected)] : []),
     ...(areSharesAssumed && classes.length > 1 && !isDumped ? [message(messages.equalShares)] : []),
-    ...(cluster.standings.rules === 'unknown' ? [message(messages.openRules)] : []),
+    ...(described.standings.rules === 'unknown' ? [message(messages.openRules)] : []),
     ...(weight > 1 ? [message(messages.weight, { all: data.regions, played: regions.length })] : []),
     // Stores that return after a repair bring back surplus peers. Say how PD is assumed to remove them.
-    ...(healsMs !== undefined && cluster.regions === undefined ? surplusAssumption(version) : []),
+    ...(healsMs !== undefined && described.regions === undefined ? surplusAssumption(version) : []),
     // Whether a Region is idle matters only for the length of a gap, a time in which the Region has no leader.
     ...(stage.gaps.all.length > 0 ? [message(messages.idle)] : []),
     ...keepaliveAssumption(ending),
     ...stepAssumptions(ending),
     ...writeAssumptions(ending),
-    ...loadAssumptions(cluster),
+    ...loadAssumptions(described),
   ];
   return [...assumptions, ...simulationAssumptions];
 }
 
 /** Names TiKV's keepalive if it is not the default, and the stores have had to wait for it. */
 function keepaliveAssumption({ script, stage }: Ending): Message[] {
-  const { raftstore } = script.cluster;
+  const { raftstore } = script.described;
   const range = lossNoticeRangeMs('silence', raftstore);
   const isDefault = range.join() === lossNoticeRangeMs('silence', defaultKeepalive).join();
   return isDefault || !raftstore.hibernateRegions || !stage.gaps.all.some(({ loss }) => isSilent(loss))

@@ -51,7 +51,7 @@ export function survivalMessage({ stage: { periods }, script }: Ending): Message
     return message(survival.quorums);
   if (!roles.has('tikv'))
     return message(roles.has('pd') ? survival.pd : roles.has('tidb') ? survival.tidb : survival.untouched);
-  if (!hasThreeVoters(script.start) || script.cluster.shortfall) return message(survival.majority);
+  if (!hasThreeVoters(script.start) || script.described.shortfall) return message(survival.majority);
   return message(
     periods.some(({ degraded }) => degraded > 0.999) ? survival.twoOfThree : survival.atLeastTwo,
   );

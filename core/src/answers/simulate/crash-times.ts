@@ -17,12 +17,12 @@ const shortRunMs = 5 * 60_000;
  * subnets crash too. The repair is simulated only if some requests still wait for it.
  */
 export function* timingCrash(
-  cluster: Description,
+  described: Description,
   fail: string,
   zones: 'known' | 'likely',
 ): Generator<unknown, Result<ClientResult>> {
   function* running(limit: { untilMs?: number }): ReturnType<typeof timingCrash> {
-    const known = failureScript(cluster, { fail, seed: 1, ...limit });
+    const known = failureScript(described, { fail, seed: 1, ...limit });
     if (!known.ok) return known;
     const script = (zones === 'likely' && likelyScript(known.result)) || known.result;
     const ending = yield* runningScript(script, script.untilMs ?? maxSimulatedDays(script) * 86_400_000);

@@ -21,7 +21,7 @@ export interface Ending extends SimulationRun {
   readonly layout: Layout;
 
   /** The cluster with the settings and the store states at the end. */
-  readonly cluster: Description;
+  readonly described: Description;
   readonly failures: readonly Failure[];
   /** The period with the least service. A period is a span of time in which the state of the cluster does not change. */
   readonly worstPeriod: Period;
@@ -46,11 +46,11 @@ export function endingOf(run: SimulationRun, layout: Layout): Ending {
   const { script, periods, faults, world, ledger, pd } = stage;
   const last = periods.at(-1);
   if (last === undefined) throw new Error('the simulation has no period');
-  const stores = pd.cluster.stores.map((store, storeIndex) => ({
+  const stores = pd.described.stores.map((store, storeIndex) => ({
     ...store,
     state: finalStoreState(run, store, storeIndex),
   }));
-  const cluster = withStores({ ...pd.cluster, nodes: last.members }, stores);
+  const described = withStores({ ...pd.described, nodes: last.members }, stores);
   // A fault is the simulator's record of a failure or of a planned restart. Its `nodes` are the nodes that are still
   // affected.
   const unplannedFaults = faults.all.filter(({ isPlanned }) => !isPlanned);
@@ -63,7 +63,7 @@ export function endingOf(run: SimulationRun, layout: Layout): Ending {
     ...faults.bucketOutages.flatMap(({ toMs }) => toMs ?? []),
   ];
   const obstaclesFor = (regions: Layout['regions']) =>
-    pd.hasMajority ? missingCopyObstacles(cluster, world, regions) : [];
+    pd.hasMajority ? missingCopyObstacles(described, world, regions) : [];
   // `operation.leaves` are the nodes that the operation scales in. They count only once it has started.
   const regionsOnLeavingStores = ({ operation, startsMs }: Progress) => {
     const storeIndexes =
@@ -76,7 +76,7 @@ export function endingOf(run: SimulationRun, layout: Layout): Ending {
     ...run,
     script,
     layout,
-    cluster,
+    described,
     failures: unplannedFaults.map(({ failure }) => failure),
     worstPeriod: periods.toSorted(worstFirst)[0] ?? last,
     lastPeriod: last,
@@ -89,16 +89,16 @@ export function endingOf(run: SimulationRun, layout: Layout): Ending {
     ),
     unmetRules: once(() =>
       operations.some(({ operation }) => operation.settings !== undefined)
-        ? missingCopyObstacles(cluster, world, world.regions, maxCheckedRegions)
+        ? missingCopyObstacles(described, world, world.regions, maxCheckedRegions)
         : [],
     ),
-    sameMachineShare: sameMachineShare(cluster, layout.regions, world.regions),
+    sameMachineShare: sameMachineShare(described, layout.regions, world.regions),
   };
 }
 
 /** Returns the readable names of the failure domains or nodes that a step's selector, such as `zone=z1`, refers to. */
 export function selectorNames({ script }: Pick<Ending, 'script'>, selector: string): string[] {
-  return partNames(selector, { among: script.cluster.nodes });
+  return partNames(selector, { among: script.described.nodes });
 }
 
 /** Returns the number of Regions in the cluster after all splits and merges. */
@@ -134,5 +134,5 @@ function finalStoreState(
   // The simulation may stop before `horizonMs`, and the store stays silent for the remaining time.
   const silentMs = world.silentMs(store.id) + horizonMs - world.nowMs;
   const fault = stage.faults.active.findLast(({ nodes }) => nodes.has(node));
-  return silentState(stage.pd.cluster, silentMs, node.role === 'tikv' ? fault?.failure : undefined);
+  return silentState(stage.pd.described, silentMs, node.role === 'tikv' ? fault?.failure : undefined);
 }

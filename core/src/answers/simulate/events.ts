@@ -138,7 +138,7 @@ export function timeline(
   }
   // Leave out the repair if a rule's isolation level depends on unknown labels (`openIsolation` lists such rules),
   // because PD might then rebuild nothing.
-  if (ending.cluster.openIsolation.length === 0) addRepairEvents(ending, stores, add);
+  if (ending.described.openIsolation.length === 0) addRepairEvents(ending, stores, add);
   return events.sort((a, b) => a.tMs - b.tMs);
 }
 

@@ -150,7 +150,7 @@ export function cureStep(cure: HotTableCure, before: Ending, after: Ending): Unr
     recordAfter.accepted < 0.99 * recordBefore.accepted
   )
     return [];
-  const { cluster } = before;
+  const { described } = before;
   const { step } = cure;
   const takesMore = recordAfter.accepted > 1.1 * recordBefore.accepted;
   if (!takesMore && recordAfter.meanBusiestShare > 0.9 * recordBefore.meanBusiestShare) return [];
@@ -165,7 +165,7 @@ export function cureStep(cure: HotTableCure, before: Ending, after: Ending): Unr
         before: printShare(recordBefore.meanBusiestShare),
         after: printShare(recordAfter.meanBusiestShare),
       });
-  const tidb = cluster.nodes.find(({ role }) => role === 'tidb')?.id;
+  const tidb = described.nodes.find(({ role }) => role === 'tidb')?.id;
   return [
     { title, commands: withAnswers([mysqlCommand(tidb, cure.statement)]), unless: message(cure.caveat) },
   ];

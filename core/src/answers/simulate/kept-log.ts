@@ -22,19 +22,19 @@ const messages = {
 const notableShare = 0.01;
 
 /** Returns the largest log that a store has kept, or undefined if none has kept any. */
-export function keptLogOf({ stage, cluster }: Ending, fillsDisk: boolean): WritesResult['keptLog'] {
+export function keptLogOf({ stage, described }: Ending, fillsDisk: boolean): WritesResult['keptLog'] {
   const [disk] =
     stage.writing?.writes.disks.toSorted((a, b) => b.peakKeptLogBytes - a.peakKeptLogBytes) ?? [];
   const bytes = Math.round(disk?.peakKeptLogBytes ?? 0);
   if (disk === undefined || bytes === 0) return undefined;
-  return { store: cluster.stores[disk.storeIndex]?.node.id ?? '', bytes, fillsDisk };
+  return { store: described.stores[disk.storeIndex]?.node.id ?? '', bytes, fillsDisk };
 }
 
 /** Returns the remarks on the size of the log, on what to do if it has filled a disk, and on when it will fill one. */
 export function keptLogRemarks(ending: Ending, keptLog: WritesResult['keptLog']): RemarkRow<'notes'>[] {
   if (keptLog === undefined) return [];
   const { store, bytes, fillsDisk } = keptLog;
-  const storeIndex = ending.cluster.stores.findIndex(({ node }) => node.id === store);
+  const storeIndex = ending.described.stores.findIndex(({ node }) => node.id === store);
   const isNotable = fillsDisk || bytes >= notableShare * ending.stage.world.capacityOf(storeIndex);
   const fullMs = laterFullMs(ending);
   const listed = { keys: ['notes'], rank: 'main' } as const;

@@ -43,7 +43,7 @@ export function likelyScript(script: Script): Script | undefined {
     if (step.kind === 'do' || step.mends) return step;
     // The step is a heal, which must also bring back the guessed nodes.
     const guessedNodes = step.subject.split(',').flatMap((selector) => {
-      const resolved = resolveFailure(script.cluster, selector);
+      const resolved = resolveFailure(script.described, selector);
       return resolved.ok ? nodesIn(resolved.result.map(asLikely)).filter((node) => node.likelyDomains) : [];
     });
     return { ...step, nodes: [...new Set([...step.nodes, ...guessedNodes])] };

@@ -46,9 +46,9 @@ export function peakLoadOf(ending: Ending, periods: readonly Period[] = ending.s
 
 /** Works like `peakLoadOf`, but leaves out the disk space, which takes longest to compute. */
 export function workLoadOf(ending: Ending, periods: readonly Period[]): LoadResult[] {
-  const { start, cluster } = ending.script;
+  const { start, described } = ending.script;
   const peaksIn = (one: Description) =>
-    workPeaks([one, one === start ? cluster : atLowEnd(cluster)], ending, periods).map((peak) => ({
+    workPeaks([one, one === start ? described : atLowEnd(described)], ending, periods).map((peak) => ({
       ...peak,
       at: peak.peak,
     }));
@@ -72,7 +72,7 @@ function withoutDuplicates(entries: readonly LoadResult[]): LoadResult[] {
  * gets another entry if it is busy, and busier than the component as a whole.
  */
 function workPeaks(
-  [start, cluster]: readonly [Description, Description],
+  [start, described]: readonly [Description, Description],
   ending: Ending,
   periods: readonly Period[],
 ): LoadResult[] {
@@ -80,8 +80,8 @@ function workPeaks(
   if (startUsages.length === 0) return [];
   const points = periods.map((period) => {
     const { tMs, serving } = period;
-    const usages = servingLoad(cluster, serving, rebuiltShareReader(ending, period));
-    return { tMs, usages, causeOf: causeReader(cluster, () => serving) };
+    const usages = servingLoad(described, serving, rebuiltShareReader(ending, period));
+    return { tMs, usages, causeOf: causeReader(described, () => serving) };
   });
   const isAnyAway = periods.some(({ serving, members }) => serving.length < members.length);
   return startUsages.flatMap((before) => {
@@ -130,7 +130,7 @@ function rebuiltShareReader({ script, stage: { periods } }: Ending, period: Peri
   const members = new Set(period.members);
   return remembered((node: Node) => {
     if (!members.has(node)) return 1;
-    const store = script.cluster.stores.findIndex((one) => one.node.id === node.id);
+    const store = script.described.stores.findIndex((one) => one.node.id === node.id);
     const lastUp = periods.findLastIndex(({ serving }, at) => at < index && serving.includes(node));
     const held = periods[lastUp + 1]?.peers[store] ?? 0;
     return held === 0 ? 1 : Math.max(0, 1 - (next.peers[store] ?? 0) / held);
@@ -141,9 +141,9 @@ function rebuiltShareReader({ script, stage: { periods } }: Ending, period: Peri
 const fillMargin = 0.02;
 
 /** Returns the peak fill of all serving stores together, and of the fullest disk if that is clearly higher. */
-function diskSpacePeaks({ cluster, script, stage, curve, failures }: Ending): LoadResult[] {
-  if (cluster.data.isAssumed) return [];
-  const indexByStore = new Map(cluster.stores.map((store, storeIndex) => [store, storeIndex]));
+function diskSpacePeaks({ described, script, stage, curve, failures }: Ending): LoadResult[] {
+  if (described.data.isAssumed) return [];
+  const indexByStore = new Map(described.stores.map((store, storeIndex) => [store, storeIndex]));
   const moments = curve.map(({ tMs, usedBytes }) => ({
     tMs,
     usedBytes,
@@ -159,7 +159,7 @@ function diskSpacePeaks({ cluster, script, stage, curve, failures }: Ending): Lo
     const storesAmong = remembered((nodes: readonly Node[]) =>
       stage
         .storesOf(nodes.filter(({ role }) => role === scope))
-        .flatMap(({ storeIndex }) => cluster.stores[storeIndex] ?? []),
+        .flatMap(({ storeIndex }) => described.stores[storeIndex] ?? []),
     );
     const shareOf = (stores: readonly DescribedStore[], usedBytes: readonly number[]) =>
       fillReaderOf(stores)((store) => usedBytes[indexByStore.get(store) ?? -1] ?? 0);
@@ -177,7 +177,7 @@ function diskSpacePeaks({ cluster, script, stage, curve, failures }: Ending): Lo
     );
     if (overall === undefined) return [];
     const disks = groupBy(
-      cluster.stores.filter(({ node }) => node.role === scope && !filledByScenario.has(node)),
+      described.stores.filter(({ node }) => node.role === scope && !filledByScenario.has(node)),
       ({ disk }) => disk,
     );
     // Find the disk with the highest peak. A disk counts only at the moments when one of its stores serves.

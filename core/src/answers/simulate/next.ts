@@ -21,15 +21,15 @@ import { recoveredOf } from './recovery';
 const sizeStepTitle = tr('Find out how many stores the growth needs, and when.');
 
 export function nextStepsOf(ending: Ending): readonly Unrendered<NextStep>[] {
-  const { cluster, script, lastPeriod, obstacles, obstaclesByOperation } = ending;
+  const { described, script, lastPeriod, obstacles, obstaclesByOperation } = ending;
   // The fractions of Regions that an unsafe recovery gave a leader by force, or recreated empty.
   const { forced = 0, emptied = 0 } = recoveredOf(ending) ?? {};
   const allObstacles = [...obstacles, ...[...obstaclesByOperation.values()].flat()];
   // Reset each down store to its state from before the simulation. Otherwise `nextStepsFrom` would assume that a dump
   // shows the store as down. The simulated failures are passed separately, in `domains`.
-  const stores = cluster.stores.map((store, storeIndex) =>
+  const stores = described.stores.map((store, storeIndex) =>
     store.state === 'Down' || store.state === 'Disconnected'
-      ? (script.cluster.stores[storeIndex] ?? store)
+      ? (script.described.stores[storeIndex] ?? store)
       : store,
   );
   const lowStoreIds = storesLowOnSpace(ending);
@@ -38,7 +38,7 @@ export function nextStepsOf(ending: Ending): readonly Unrendered<NextStep>[] {
   const isGrowth =
     lowStoreIds.length > 0 && script.writing?.isPlanned === true && lastPeriod.domains.length === 0;
   const forNodes = nextStepsFrom({
-    cluster: { ...cluster, stores },
+    described: { ...described, stores },
     domains: lastPeriod.domains.map((domain) => ({
       ...domain,
       nodes: domain.nodes.filter((node) => lastPeriod.members.includes(node)),
@@ -56,9 +56,9 @@ export function nextStepsOf(ending: Ending): readonly Unrendered<NextStep>[] {
     // The fraction of Regions that PD cannot repair.
     missingCopyShare: obstacles.reduce((sum, { regions }) => sum + regions, 0) / regionsAtEnd(ending),
     obstacles: [
-      ...allObstacles.flatMap(({ blockedNeed }) => obstaclesOfBlockedRegion(cluster, blockedNeed)),
+      ...allObstacles.flatMap(({ blockedNeed }) => obstaclesOfBlockedRegion(described, blockedNeed)),
       ...lastingFaultObstacles(ending),
-      ...(isGrowth || lowStoreIds.length === 0 ? [] : lowSpaceObstacles(cluster, lowStoreIds)),
+      ...(isGrowth || lowStoreIds.length === 0 ? [] : lowSpaceObstacles(described, lowStoreIds)),
     ],
     ended:
       lastPeriod.domains.length === 0 && ending.healsMs !== undefined
@@ -79,22 +79,22 @@ export function nextStepsOf(ending: Ending): readonly Unrendered<NextStep>[] {
  * Returns true if queries fail because TiDB cannot reach TiFlash. TiDB does not fall back after an error that a live
  * node reports, as when S3 or a Write Node is lost. Source: pingcap/tidb, ErrTiFlashServerTimeout in conn.go.
  */
-function canFallBackToTikv({ cluster, lastPeriod }: Ending): boolean {
+function canFallBackToTikv({ described, lastPeriod }: Ending): boolean {
   const { domains } = lastPeriod;
   return (
-    tiflashDuring(cluster, lastPeriod) === 'fails' &&
+    tiflashDuring(described, lastPeriod) === 'fails' &&
     !domains.some(isBucket) &&
     !nodesIn(domains).some(({ tiflashMode }) => tiflashMode === 'write')
   );
 }
 
 /** Returns an obstacle for each full disk, partition, hang and slow disk that lasts until the end. */
-function lastingFaultObstacles({ stage, cluster }: Ending): TroubleObstacle[] {
+function lastingFaultObstacles({ stage, described }: Ending): TroubleObstacle[] {
   return stage.faults.active.flatMap(({ failure: { how, cut }, nodes }): TroubleObstacle[] => {
     const affectedStores = stage.storesOf(nodes);
     const stores = affectedStores.map(({ node }) => node.id);
     if (how.kind === 'fullDisk')
-      return [{ reason: 'disk-full', stores }, ...lowSpaceObstacles(cluster, stores)];
+      return [{ reason: 'disk-full', stores }, ...lowSpaceObstacles(described, stores)];
     if (cut !== undefined) return [];
     if (how.kind === 'partition') return [{ reason: 'cut-off', stores: [...nodes].map(({ id }) => id) }];
     if (how.kind === 'hang' && stores.length > 0) return [{ reason: 'hanging', stores }];
@@ -111,19 +111,19 @@ function lastingFaultObstacles({ stage, cluster }: Ending): TroubleObstacle[] {
 }
 
 /** Returns the stores that the writes push past `low-space-ratio` or into their reserve. */
-function storesLowOnSpace({ stage: { writing, world }, cluster }: Ending): string[] {
+function storesLowOnSpace({ stage: { writing, world }, described }: Ending): string[] {
   // `offered` is the total of the bytes that the applications tried to write.
   if (writing === undefined || writing.writes.record.offered === 0) return [];
-  return cluster.stores.flatMap(({ node }, storeIndex) =>
+  return described.stores.flatMap(({ node }, storeIndex) =>
     (world.isFull(storeIndex) || writing.fullNodes.has(node)) && world.alive[storeIndex] ? node.id : [],
   );
 }
 
-function sizeStep({ cluster, horizonMs }: Ending): Unrendered<NextStep> {
+function sizeStep({ described, horizonMs }: Ending): Unrendered<NextStep> {
   const days = Math.ceil(horizonMs / 86_400_000);
   return {
     title: message(sizeStepTitle),
-    commands: [`regionwise size ${shellWord(cluster.path)} --horizon ${days}d`],
+    commands: [`regionwise size ${shellWord(described.path)} --horizon ${days}d`],
   };
 }
 
@@ -133,14 +133,14 @@ function sizeStep({ cluster, horizonMs }: Ending): Unrendered<NextStep> {
  * rebuilt their copies.
  */
 function hindsightOf({
-  cluster,
+  described,
   stage,
   worstPeriod,
   healsMs,
 }: Ending): Pick<ClusterTrouble, 'away' | 'together'> {
   if (healsMs === undefined) return {};
   const stores = nodesIn(worstPeriod.domains).flatMap(({ id, role }) => (role === 'tikv' ? [id] : []));
-  const away = { forMs: stage.faults.longestMs, downMs: repairDelayMs(cluster) };
+  const away = { forMs: stage.faults.longestMs, downMs: repairDelayMs(described) };
   return {
     together: worstPeriod.noQuorum > 0 ? stores : [],
     // PD also adds the replicas that were missing before, however short the stop is.

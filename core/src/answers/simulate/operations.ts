@@ -159,7 +159,7 @@ export function operationMessages(ending: Ending): Message[] {
     if (endsMs === startsMs)
       return operation.what !== 'set' || isAllSettings ? [message(messages.instant, { name })] : [];
     const bytes = stage.world.bytesOf(moves);
-    const time = timeAssuming(printDuration(endsMs), bytes > 0 ? assumedData(ending.cluster) : undefined);
+    const time = timeAssuming(printDuration(endsMs), bytes > 0 ? assumedData(ending.described) : undefined);
     const args = { name, time, bytes: printBytes(bytes) };
     const timeoutMessages =
       timedOut.length === 0
@@ -177,7 +177,7 @@ export function operationMessages(ending: Ending): Message[] {
 
 /** Returns what determines the duration of an operation, or undefined if the operation takes no time. */
 export function bottleneckOf(
-  { stage, cluster }: Ending,
+  { stage, described }: Ending,
   { operation, moves, leaders, limit = stage.pd.pace.limitOf(moves) }: Progress,
 ): Message | undefined {
   if (limit !== undefined) return limitMessage(limit);
@@ -188,26 +188,26 @@ export function bottleneckOf(
     return message(leaders === 0 ? messages.inTurn : messages.restarts);
   return leaders === 0
     ? undefined
-    : message(messages.leaders, { value: cluster.view.config.schedule.leaderScheduleLimit });
+    : message(messages.leaders, { value: described.view.config.schedule.leaderScheduleLimit });
 }
 
 function whyUnfinished(ending: Ending, progress: Progress): Wording {
   const [obstacle] = ending.obstaclesByOperation.get(progress) ?? [];
   const args = {
-    replicas: ending.cluster.view.config.replication.maxReplicas,
+    replicas: ending.described.view.config.replication.maxReplicas,
     node: progress.waitsFor?.id ?? 'TiKV',
   };
   return obstacle?.sentence ?? message(reasons[reasonOf(ending, progress)], args);
 }
 
 function reasonOf(
-  { stage, cluster, isCutShort }: Ending,
+  { stage, described, isCutShort }: Ending,
   { operation, refusal, waitsFor }: Progress,
 ): keyof typeof reasons {
   if (refusal !== undefined) return refusal;
   if (waitsFor !== undefined) return 'down';
   if (!stage.pd.hasMajority) return 'no-pd';
-  if (cluster.view.config.schedule.haltScheduling) return 'halted';
+  if (described.view.config.schedule.haltScheduling) return 'halted';
   if (isCutShort) return 'time';
   if (operation.what === 'evictLeader') return 'leaders';
   return operation.leaves.some((node) => stage.members.has(node)) ? 'copies' : 'balance';

@@ -112,7 +112,7 @@ export function outageOf(
 /** Returns true if some Region would lack a quorum even if every store with an intact disk came back. */
 export function needsRecovery({ script }: Ending, { offline, destroyed }: Period): boolean {
   const lostIds = new Set(
-    script.cluster.stores.flatMap(({ node, store }) => (destroyed.includes(node) ? store.id : [])),
+    script.described.stores.flatMap(({ node, store }) => (destroyed.includes(node) ? store.id : [])),
   );
   return offline.some((region) => !hasMajority(region, (id) => !lostIds.has(id)));
 }
@@ -188,7 +188,7 @@ function partsDown({ script }: Ending, { domains, members, serving }: Period): D
   const downNodes = members.filter((node) => !serving.includes(node));
   const parts = [
     ...domains.map(({ path, nodes }) => ({
-      name: partName(path, { withLevel: true, among: script.cluster.nodes }),
+      name: partName(path, { withLevel: true, among: script.described.nodes }),
       nodes,
     })),
     ...downNodes.map((node) => ({ name: node.name, nodes: [node] })),
@@ -238,7 +238,7 @@ function quorumCause(
   lossSentences: readonly Message[],
 ): Message[] {
   const storesOf = ({ nodes }: DownPart) =>
-    new Set(script.cluster.stores.flatMap(({ node, store }) => (nodes.includes(node) ? store.id : [])));
+    new Set(script.described.stores.flatMap(({ node, store }) => (nodes.includes(node) ? store.id : [])));
   const votersByRegion = offline.map(({ peers }) =>
     peers.flatMap((peer) => (isLearner(peer) ? [] : peer.storeId)),
   );

@@ -136,10 +136,10 @@ export function simulateOutcome(
 ): Unrendered<AnswerOutcome> {
   const { script } = ending;
   const { expect } = result;
-  const cluster = script.start;
+  const described = script.start;
   const okHeadlines = [...survivalHeadlines(ending), downtimeHeadline(result)];
   const lossConditions = lossChecks(
-    cluster,
+    described,
     statesOf(ending, result).map((after) => ({
       after,
       survives: okHeadlines,
@@ -155,7 +155,7 @@ export function simulateOutcome(
     ...lossConditions.filter(({ what }) => !serviceConditions.includes(what)),
     ...detourChecks(result.cut),
     ...(writes === undefined ? [] : [writeCheck(ending, result, writes, writesGuess)]),
-    ...(script.writing?.isPlanned ? limitChecks(cluster, Math.floor(ending.horizonMs / monthMs)) : []),
+    ...(script.writing?.isPlanned ? limitChecks(described, Math.floor(ending.horizonMs / monthMs)) : []),
     ...(result.operations.length === 0 ? [] : [operationCheck(ending, result)]),
     ...(expect.length === 0
       ? []
@@ -184,27 +184,27 @@ export function simulateOutcome(
  * Returns undefined if the effect of failures cannot be computed for this cluster.
  */
 export function lossOutcome(
-  cluster: Description,
+  described: Description,
   domains: readonly FailedDomain[],
 ): Unrendered<AnswerOutcome> | undefined {
-  const judged = judgedLoss(cluster, domains);
-  return judged && withOutageFirst({ outcome: verdictOf(judged.checks, judged.survives) }, cluster).outcome;
+  const judged = judgedLoss(described, domains);
+  return judged && withOutageFirst({ outcome: verdictOf(judged.checks, judged.survives) }, described).outcome;
 }
 
 /** Returns those conditions of `lossOutcome` that say whether service continues. */
-export function serviceChecks(cluster: Description, domains: readonly FailedDomain[]): Check[] | undefined {
-  return judgedLoss(cluster, domains)?.checks.filter(({ what }) => serviceConditions.includes(what));
+export function serviceChecks(described: Description, domains: readonly FailedDomain[]): Check[] | undefined {
+  return judgedLoss(described, domains)?.checks.filter(({ what }) => serviceConditions.includes(what));
 }
 
-function judgedLoss(cluster: Description, domains: readonly FailedDomain[]) {
-  const after = afterNamedLoss(cluster, domains);
+function judgedLoss(described: Description, domains: readonly FailedDomain[]) {
+  const after = afterNamedLoss(described, domains);
   if (after === undefined) return undefined;
-  const survives = [survivesLoss(cluster, domains), message(messages.survivesThis)];
+  const survives = [survivesLoss(described, domains), message(messages.survivesThis)];
   const rolesOfUnknownLocation = (['pd', 'tidb', 'tiproxy', 'tikv'] as const).filter(
     (role) => perhapsFailed(domains, role).length > 0,
   );
   const breaks = (breach: Breach) => lossHeadlines(breach, after, survives, rolesOfUnknownLocation);
-  const checks = lossChecks(cluster, [{ after, survives, breaks }]).map(
+  const checks = lossChecks(described, [{ after, survives, breaks }]).map(
     preferring(stoppedPart(after.service)),
   );
   return { checks, survives };
@@ -354,7 +354,7 @@ function requestCheck(ending: Ending, result: SimulationFigures, lossConditions:
 function survivalHeadlines({ script, failures: [failure, secondFailure] }: Ending): Message[] {
   const isLoss = failure?.how.kind === 'crash' || failure?.how.kind === 'power';
   return isLoss && script.file === undefined && secondFailure === undefined
-    ? [survivesLoss(script.cluster, failure.domains), message(messages.survivesThis)]
+    ? [survivesLoss(script.described, failure.domains), message(messages.survivesThis)]
     : [];
 }
 

@@ -125,7 +125,7 @@ export function recoveryHeadline(ending: Ending): Message | undefined {
 export function recoveryEvents({
   stage,
 }: Ending): { readonly tMs: number; readonly what: Template; readonly step: Step }[] {
-  const { regionHeartbeatMs } = stage.script.cluster.raftstore;
+  const { regionHeartbeatMs } = stage.script.described.raftstore;
   return [...stage.recoveries].flatMap(([step, recovery]) =>
     recovery.stages.flatMap(({ tMs, stage: stageName }) => {
       const what = stagePhrases[stageName];

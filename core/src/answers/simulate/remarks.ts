@@ -72,7 +72,7 @@ export function simulationRemarks(
       ? undefined
       : stage.periods.flatMap((one) => analyticsDuring(script.start, one) ?? [])[0];
   // The times of a simulation do not grow with the Regions that wake at once.
-  const many = manyRegionsOf(script.cluster.source.cluster, () => script.cluster);
+  const many = manyRegionsOf(script.described.source.cluster, () => script.described);
   return remarksFrom<string>([
     { ...whyRow('survival', 'quorums', survivalMessage(ending)), rank: 'detail' },
     { ...whyRow('recovered', 'lost-data', recovery.length > 0 && paragraph(recovery)), rank: 'vital' },
@@ -130,12 +130,12 @@ function placeholderRemark(ending: Ending): Message | undefined {
 }
 
 function namesakeRemarks(ending: Ending): Message[] {
-  const { cluster } = ending.script;
+  const { described } = ending.script;
   const domains = [
     ...new Map(ending.failures.flatMap((one) => one.domains).map((domain) => [domain.path, domain])).values(),
   ];
   return domains.flatMap((domain) => {
-    const paths = fullPathsOf(cluster, domain);
+    const paths = fullPathsOf(described, domain);
     return paths.length > 1
       ? message(messages.namesakes, { path: domain.path, count: paths.length, example: paths[0] ?? '' })
       : [];
@@ -144,17 +144,17 @@ function namesakeRemarks(ending: Ending): Message[] {
 
 /** `stores` are the stores of the result, with their leaders at the end. */
 function leaderRemarks(
-  { script: { cluster }, failures }: Ending,
+  { script: { described }, failures }: Ending,
   stores: readonly Pick<SimulatedStore, 'address' | 'after'>[],
 ): Message[] {
   const hasFailure = failures.some(({ domains }) => domains.length > 0);
   // The place of the leaders matters to someone who has chosen it by a rule or a policy.
-  const choosesLeaders = cluster.classes.some(({ rules }) =>
+  const choosesLeaders = described.classes.some(({ rules }) =>
     rules.some(({ role }) => role === 'leader' || role === 'follower'),
   );
-  const [level] = cluster.levels;
+  const [level] = described.levels;
   if (!choosesLeaders || !hasFailure || level === undefined || isMachineLevel(level)) return [];
-  const placeById = new Map(cluster.nodes.map((node) => [node.id, domainOf(node, level)]));
+  const placeById = new Map(described.nodes.map((node) => [node.id, domainOf(node, level)]));
   const leadersOn = (some: typeof stores) => sum(some.map(({ after }) => after.leaders));
   const places = [...groupBy(stores, ({ address }) => placeById.get(address))].flatMap(([name, there]) =>
     name && leadersOn(there) > 0
@@ -165,7 +165,7 @@ function leaderRemarks(
 }
 
 /** Says how full the disks may be, if the simulation found room only with less data than is otherwise assumed. */
-function loweredFillRemarks({ cluster: { data } }: Ending, maxSafeFill = data.assumedFill ?? 0): Message[] {
+function loweredFillRemarks({ described: { data } }: Ending, maxSafeFill = data.assumedFill ?? 0): Message[] {
   return data.isLowered ? [message(repairWords.room, { fill: printShare(maxSafeFill) })] : [];
 }
 

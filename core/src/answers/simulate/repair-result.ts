@@ -24,7 +24,7 @@ export function repairSoFar({ stage, isCutShort }: Ending): Repair {
  * copies fit.
  */
 export function repairOf(ending: Ending, maxSafeFill: number | undefined): RepairResult | null {
-  const { cluster, obstacles, worstPeriod, lastPeriod, healsMs, sameMachineShare } = ending;
+  const { described, obstacles, worstPeriod, lastPeriod, healsMs, sameMachineShare } = ending;
   const repair = repairSoFar(ending);
   // The result is null if PD never began a repair because it lacked a majority. After a heal, the last period no longer
   // shows the failure, so look at the worst period instead.
@@ -43,7 +43,7 @@ export function repairOf(ending: Ending, maxSafeFill: number | undefined): Repai
     })),
     together: sameMachineShare,
     ...podsField(ending),
-    ...rangeField(cluster, repair, maxSafeFill),
+    ...rangeField(described, repair, maxSafeFill),
   };
 }
 
@@ -51,8 +51,8 @@ export function repairOf(ending: Ending, maxSafeFill: number | undefined): Repai
 function podsField({ script, stage, healsMs, lastPeriod, worstPeriod }: Ending): Pick<RepairResult, 'pods'> {
   const pods =
     lastPeriod.domains.length === 0 && healsMs !== undefined
-      ? podTroubleOf(script.cluster, worstPeriod.domains, stage.faults.longestMs)
-      : podTroubleOf(script.cluster, lastPeriod.domains);
+      ? podTroubleOf(script.described, worstPeriod.domains, stage.faults.longestMs)
+      : podTroubleOf(script.described, lastPeriod.domains);
   if (pods === undefined || pods.suspectedZones.length > 0) return {};
   if (pods.isOver) return harmedByFailover(pods).length > 0 ? { pods: 'displaced' } : {};
   return pods.sets.some(({ set, failoverPods, room }) => isStore(set) && room(failoverPods) < failoverPods)

@@ -42,11 +42,11 @@ function lostWritesClause({ unsyncedSinceMs, lacksDrVoters }: Exposure): Message
  * Returns the exposure at the moment when the primary site failed, if that site is still down at the end. If a store
  * of the DR site is also down at the end, the DR site counts as lacking voters.
  */
-function primaryLossOf({ stage: { replication, world, faults }, cluster }: Ending): Exposure | undefined {
+function primaryLossOf({ stage: { replication, world, faults }, described }: Ending): Exposure | undefined {
   const loss = replication?.primaryLoss;
   // A Tombstone store had already handed over its voters, so it does not count. The exception is a store that an unsafe
   // recovery removed.
-  const isDrStoreDown = cluster.stores.some(
+  const isDrStoreDown = described.stores.some(
     ({ node, store: { id }, state }) =>
       replication?.isInDr(id) &&
       !world.isUp(id) &&

@@ -65,7 +65,7 @@ export function simulationResultOf(
   triedSteps: readonly Unrendered<NextStep>[] = [],
   writesGuess?: Guess,
 ): Unrendered<SimulateResult> {
-  const { script, cluster, stage, failures, healsMs, lastPeriod } = ending;
+  const { script, described, stage, failures, healsMs, lastPeriod } = ending;
   const stores = storesOf(ending);
   const unavailable = unavailableOf(ending);
   const offline = lastPeriod.noQuorum > 0 ? unavailable.at(-1)?.share || lastPeriod.noQuorum : 0;
@@ -77,7 +77,7 @@ export function simulationResultOf(
   const maxSafeFill =
     healsMs === undefined && !changesData
       ? highestSafeFill(
-          cluster,
+          described,
           stage.before,
           stores.map(({ after }) => after),
         )
@@ -112,7 +112,7 @@ export function simulationResultOf(
         nodesIn(domains).length > nodesIn(widestSoFar).length ? domains : widestSoFar,
       [],
     );
-  const companions = companionLosses(script.cluster.nodes, widestFailure, outage === undefined);
+  const companions = companionLosses(script.described.nodes, widestFailure, outage === undefined);
   const details = [
     ...(restartCauseMessage ? [restartCauseMessage] : []),
     ...operationMessages(ending),
@@ -133,17 +133,17 @@ export function simulationResultOf(
   const repair = repairOf(ending, maxSafeFill);
   const repairPrice = lastingRepairPrice(ending);
   const cure = repairPrice && isolationCure(ending);
-  const timeAssumes = [repair, ...operations].some((one) => one?.bytes) && assumedData(ending.cluster);
+  const timeAssumes = [repair, ...operations].some((one) => one?.bytes) && assumedData(ending.described);
   const events = timeline(ending, stores, client.recoveredMs);
   const absences = absencesOf(ending);
   const result: SimulationFigures = {
     schema: 'regionwise/simulate/1',
-    cluster: cluster.name,
-    path: cluster.path,
+    cluster: described.name,
+    path: described.path,
     ...(script.file === undefined ? {} : { scenario: script.file.path }),
     seed: script.seed,
     failure,
-    failedNames: [...new Set(failures.flatMap((one) => failureNames(one, script.cluster.nodes)))],
+    failedNames: [...new Set(failures.flatMap((one) => failureNames(one, script.described.nodes)))],
     ...(healsMs === undefined ? {} : { healsMs }),
     horizonMs: ending.horizonMs,
     failed: idsOf(nodesIn(silentDomains)),
@@ -185,7 +185,7 @@ export function simulationResultOf(
       underReplicated,
       usedShare: stores.map(({ capacityBytes }, storeIndex) => (usedBytes[storeIndex] ?? 0) / capacityBytes),
     })),
-    ...(!knowsFill(ending) ? {} : { lowSpaceRatio: diskLimitsOf(cluster).lowSpace }),
+    ...(!knowsFill(ending) ? {} : { lowSpaceRatio: diskLimitsOf(described).lowSpace }),
     ...writesResult,
     assumptions: [...simulationAssumptionsOf(ending), ...(s3?.assumptions ?? [])],
   };
@@ -232,19 +232,19 @@ const noData = { leaders: 0, peers: 0, usedBytes: 0 };
 function leadersOf({ script, stage: { world, before } }: Ending) {
   const atStart = before.map(({ leaders }) => leaders);
   const atEnd = Array.from(world.alive, (_, storeIndex) => world.figuresOf(storeIndex).leaders);
-  const shown = script.cluster.dumps.includes('store') ? atStart : evenLeaders(atStart, world.weight);
+  const shown = script.described.dumps.includes('store') ? atStart : evenLeaders(atStart, world.weight);
   const hasMoved = atEnd.some((count, storeIndex) => Math.abs(count - (atStart[storeIndex] ?? 0)) >= 1);
   return { before: shown, after: hasMoved ? evenLeaders(atEnd, world.meanWeight) : shown };
 }
 
 /** Returns the stores in the simulator's order. Compute Nodes, which hold no Regions, come last. */
 function storesOf(ending: Ending): SimulatedStore[] {
-  const { script, cluster, stage, lastPeriod } = ending;
+  const { script, described, stage, lastPeriod } = ending;
   const { world, ledger } = stage;
   const offline = offlineByStore(ending);
-  const disks = groupBy(cluster.stores.keys(), (storeIndex) => cluster.stores[storeIndex]?.disk);
+  const disks = groupBy(described.stores.keys(), (storeIndex) => described.stores[storeIndex]?.disk);
   const leaders = leadersOf(ending);
-  const regionStores = cluster.stores.map(({ node, state, store, disk }, storeIndex): SimulatedStore => {
+  const regionStores = described.stores.map(({ node, state, store, disk }, storeIndex): SimulatedStore => {
     const indexesOnDisk = disks.get(disk) ?? [storeIndex];
     const onDisk = (usedBytes: (index: number) => number) =>
       sum(indexesOnDisk.map((index) => usedBytes(index) + (world.otherBytes[index] ?? 0)));
@@ -253,20 +253,20 @@ function storesOf(ending: Ending): SimulatedStore[] {
     const fullAtMs = ledger.fullAtMs[storeIndex] ?? Number.NaN;
     return {
       address: node.id,
-      ...storeNames(script.cluster).get(node.id),
+      ...storeNames(script.described).get(node.id),
       role: node.role === 'tikv' ? 'tikv' : node.tiflashMode === 'write' ? 'tiflash-write' : 'tiflash',
       capacityBytes: world.capacityOf(storeIndex),
       ...(store.capacityBytes === 0 ? { isCapacityAssumed: true } : {}),
       ...(otherBytes > 0 ? { otherBytes } : {}),
       ...(indexesOnDisk.length > 1 && {
-        sharedDisk: cluster.stores[indexesOnDisk[0]]?.node.id ?? node.id,
+        sharedDisk: described.stores[indexesOnDisk[0]]?.node.id ?? node.id,
         diskBytes: {
           before: onDisk((index) => stage.before[index]?.usedBytes ?? 0),
           after: onDisk((index) => world.fileBytesOf(index, storeIndex)),
         },
       }),
       before: {
-        state: script.cluster.stores[storeIndex]?.state ?? 'Up',
+        state: script.described.stores[storeIndex]?.state ?? 'Up',
         ...(stage.before[storeIndex] ?? noData),
         leaders: leaders.before[storeIndex] ?? 0,
       },
@@ -281,7 +281,7 @@ function storesOf(ending: Ending): SimulatedStore[] {
       ...storeWrites(ending, storeIndex),
     };
   });
-  const computeNodes = script.cluster.nodes
+  const computeNodes = script.described.nodes
     .filter(({ tiflashMode }) => tiflashMode === 'compute')
     .map(
       (node): SimulatedStore => ({

@@ -62,7 +62,7 @@ const pdLeaderTemplates: Readonly<Record<Exclude<PdHit, 'perhaps'>, Template>> =
 export function failureMessage(ending: Ending): Wording {
   const { failures, script } = ending;
   if (failures.some(({ how }) => how.kind === 'partition'))
-    return message(messages.simulated, { failure: cutTitle(failures, script.cluster.nodes) });
+    return message(messages.simulated, { failure: cutTitle(failures, script.described.nodes) });
   const namesByMoment = [...groupBy(failures.filter(silences), ({ atMs }) => atMs).values()].map(
     (simultaneous) => [...new Set(simultaneous.flatMap(({ subject }) => selectorNames(ending, subject)))],
   );
@@ -121,8 +121,8 @@ function pdLeaderMessages({ stage, script }: Ending): Message[] {
 }
 
 /** Returns a sentence for PD and for TiDB if their survival depends on nodes of unknown location. */
-function locationMessages({ worstPeriod: { service, domains }, cluster }: Ending): Message[] {
-  const why = (role: Role) => ({ why: unknownLocation(cluster, perhapsFailed(domains, role)) });
+function locationMessages({ worstPeriod: { service, domains }, described }: Ending): Message[] {
+  const why = (role: Role) => ({ why: unknownLocation(described, perhapsFailed(domains, role)) });
   const isTidbUnknown = service.tidb === 0 && service.tidbUnknown !== undefined;
   return [
     ...(service.pd === 'unknown' ? [message(messages.pdUnknown, why('pd'))] : []),
@@ -142,7 +142,7 @@ function tiflashMessages({ worstPeriod: { service, domains }, stage }: Ending): 
 
 /** Returns the sentences on how the cluster heals: the repair, the return of stores, and the copies that stay missing. */
 function healingMessages(ending: Ending): Message[] {
-  const { cluster, stage, obstacles, healsMs, lastPeriod, sameMachineShare } = ending;
+  const { described, stage, obstacles, healsMs, lastPeriod, sameMachineShare } = ending;
   const time = printDuration(healsMs ?? 0);
   const wasAway =
     healsMs !== undefined &&
@@ -150,7 +150,7 @@ function healingMessages(ending: Ending): Message[] {
     stage.periods.some(({ degraded }) => degraded > 0);
   const wasMarkedDown = stage.ledger.repairs.length > 0 || stage.events.some(({ what }) => what === 'down');
   const downStoreCount = stage.storesOf(nodesIn(lastPeriod.domains)).length;
-  const failover = obstacles.length > 0 && storeFailoverOf(cluster, lastPeriod.domains, downStoreCount);
+  const failover = obstacles.length > 0 && storeFailoverOf(described, lastPeriod.domains, downStoreCount);
   return [
     ...repairMessages(ending),
     ...(wasAway ? [message(wasMarkedDown ? messages.backLater : messages.back, { time })] : []),
@@ -166,7 +166,7 @@ function healingMessages(ending: Ending): Message[] {
 }
 
 function repairMessages(ending: Ending): readonly Message[] {
-  const { cluster, stage, obstacles } = ending;
+  const { described, stage, obstacles } = ending;
   const { bytes, startsMs, endsMs, endsByReturn } = repairSoFar(ending);
   if (startsMs === undefined) return [];
   const isBlocked = obstacles.length > 0;
@@ -179,13 +179,13 @@ function repairMessages(ending: Ending): readonly Message[] {
   const args = {
     bytes: printBytes(bytes),
     start: printDuration(startsMs),
-    end: timeAssuming(printDuration(endsMs ?? 0), endsByReturn ? undefined : assumedData(cluster)),
+    end: timeAssuming(printDuration(endsMs ?? 0), endsByReturn ? undefined : assumedData(described)),
   };
   const limit =
     isBlocked || ending.healsMs !== undefined ? undefined : stage.pd.pace.limitOf(stage.ledger.repairs);
   return [
     // If an isolation level depends on unknown labels, the sentence about the repair becomes conditional.
-    ...ifIsolationAllows(isBlocked ? undefined : cluster.openIsolation[0], message(template, args)),
+    ...ifIsolationAllows(isBlocked ? undefined : described.openIsolation[0], message(template, args)),
     ...(limit === undefined ? [] : [message(messages.limit, { limit: limitMessage(limit) })]),
   ];
 }

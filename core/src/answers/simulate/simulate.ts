@@ -49,11 +49,11 @@ const progressAfter = { layout: 0.2, simulation: 0.85 };
  * domain is returned as a problem. `maxRegions` limits the number of Regions that are simulated individually.
  */
 export function* simulating(
-  cluster: Description,
+  described: Description,
   request: FailureRequest,
   maxRegions?: number,
 ): Generator<unknown, Result<SimulateResult>> {
-  const script = failureScript(cluster, request);
+  const script = failureScript(described, request);
   return script.ok ? yield* simulatingScript(script.result, request.language, maxRegions) : script;
 }
 
@@ -118,7 +118,12 @@ function* findingWritesGuess(ending: Ending, maxRegions?: number): Generator<unk
     lost &&
     guessedLoadIn(script.start, lost.fullMs === null ? 'cpu' : 'disk-space', lost.component ?? 'tikv');
   if (load === undefined) return undefined;
-  const low = { ...script, start: atLowEnd(script.start), cluster: atLowEnd(script.cluster), regions: false };
+  const low = {
+    ...script,
+    start: atLowEnd(script.start),
+    described: atLowEnd(script.described),
+    regions: false,
+  };
   const run = yield* mapProgress(
     runningScript({ ...low, untilMs: horizonMs }, horizonMs, maxRegions),
     () => undefined,
@@ -151,8 +156,8 @@ export function* runningScript(
 /** Returns the script for a `start` that differs from its own only in the data. */
 function startingFrom(script: Script, start: Description): Script {
   if (start === script.start) return script;
-  const cluster = script.cluster === script.start ? start : { ...script.cluster, data: start.data };
-  return { ...script, start, cluster };
+  const described = script.described === script.start ? start : { ...script.described, data: start.data };
+  return { ...script, start, described };
 }
 
 /** Returns true if full disks keep PD from repairing, from emptying a store or from meeting new rules. */
@@ -176,7 +181,7 @@ function* runningOnce(
   const run = yield* mapProgress(
     runningSimulation(script, layout, untilMs, {
       expectedOutage,
-      placedData: (members) => placedDataOf(clusterOf(script, { settings: script.cluster, members })),
+      placedData: (members) => placedDataOf(clusterOf(script, { settings: script.described, members })),
     }),
     (share) => progressAfter.layout + (progressAfter.simulation - progressAfter.layout) * share,
   );

@@ -215,8 +215,8 @@ function scriptedSteps({ script, operations }: Ending, { events }: Figures): Can
 }
 
 /** Returns the times at which the writes fill the disks. */
-function diskSteps({ cluster }: Ending, { writes }: Figures): Candidate[] {
-  const full = goesDownWhenFull(cluster) ? messages.goesDown : messages.full;
+function diskSteps({ described }: Ending, { writes }: Figures): Candidate[] {
+  const full = goesDownWhenFull(described) ? messages.goesDown : messages.full;
   const { lowSpaceMs, fullMs } = writes ?? {};
   return [
     ...(fullMs ? [step('disk', fullMs, names.full, message(full))] : []),
@@ -269,10 +269,10 @@ function leaderSteps(ending: Ending, figures: Figures): Candidate[] {
 }
 
 function repairSteps(ending: Ending): Candidate[] {
-  const { stage, cluster, lastPeriod, obstacles, horizonMs, isCutShort } = ending;
+  const { stage, described, lastPeriod, obstacles, horizonMs, isCutShort } = ending;
   const { startsMs, endsMs, endsByReturn } = repairSoFar(ending);
   const { missingShare, repairs } = stage.ledger;
-  if (cluster.openIsolation.length > 0 && startsMs !== undefined)
+  if (described.openIsolation.length > 0 && startsMs !== undefined)
     return [step('blocked', startsMs, names.unknown, message(openIsolation))];
   const remainder =
     lastPeriod.noQuorum > 0
@@ -301,8 +301,8 @@ function repairSteps(ending: Ending): Candidate[] {
   }
   if (endsMs === undefined || endsByReturn) return steps;
   const targets = new Set(repairs.map(({ target }) => target));
-  const stores = cluster.stores.flatMap(({ store }, index) =>
-    targets.has(index) ? storeName(stage.script.cluster, store.id) : [],
+  const stores = described.stores.flatMap(({ store }, index) =>
+    targets.has(index) ? storeName(stage.script.described, store.id) : [],
   );
   const sentence = message(messages.repaired, { stores: abbreviatedList(stores, 4) });
   return [...steps, { ...step('repaired', endsMs, names.repaired, sentence), endsMoves: true }];

@@ -112,7 +112,7 @@ const headlines = {
 
 /** Returns the result of the writes, or undefined if the script has no writes. */
 export function writesResultOf(ending: Ending): Unrendered<WrittenResult> | undefined {
-  const { stage, cluster } = ending;
+  const { stage, described } = ending;
   if (stage.writing === undefined) return undefined;
   // `record` holds the measurements: the bytes offered and accepted, what limited them, and the hot Region.
   const { record, pieces, merges, disks } = stage.writing.writes;
@@ -150,7 +150,7 @@ export function writesResultOf(ending: Ending): Unrendered<WrittenResult> | unde
       hot:
         hot?.range.part.table === undefined
           ? null
-          : { table: hot.range.part.table, store: cluster.stores[hot.storeIndex]?.node.id ?? '' },
+          : { table: hot.range.part.table, store: described.stores[hot.storeIndex]?.node.id ?? '' },
       ...(keptLog && { keptLog }),
       ...(notes.length > 0 && { notes }),
       ...(growth && { growth }),
@@ -215,7 +215,7 @@ export function writeMessages(
     ...(fullStore === undefined
       ? []
       : [
-          message(goesDownWhenFull(ending.cluster) ? messages.down : messages.full, {
+          message(goesDownWhenFull(ending.described) ? messages.down : messages.full, {
             address: fullStore.address,
             time: time(fullMs ?? 0),
           }),
@@ -255,7 +255,7 @@ export function writesHeadline(
   if (writes === undefined || stage.writing === undefined) return undefined;
   const { disks, garbage, record } = stage.writing.writes;
   const { fullMs, lowSpaceMs, limit, hot, offeredBytes, acceptedBytes, keptLog } = writes;
-  const goesDown = goesDownWhenFull(ending.cluster);
+  const goesDown = goesDownWhenFull(ending.described);
   const [full, low] = keptLog?.fillsDisk
     ? [goesDown ? headlines.downByLog : headlines.fullOfLog, headlines.lowByLog]
     : [goesDown ? headlines.down : headlines.full, headlines.low];
@@ -296,7 +296,7 @@ function listedRemarks(
   { keptLog, fullMs }: { readonly keptLog?: WritesResult['keptLog']; readonly fullMs: number | null },
 ): RemarkRow<'notes'>[] {
   const isTextbook = ending.script.start.demand.subject.plan?.profile?.value === 'textbook';
-  const goesDown = fullMs !== null && goesDownWhenFull(ending.cluster);
+  const goesDown = fullMs !== null && goesDownWhenFull(ending.described);
   const listed = { keys: ['notes'], rank: 'main' } as const;
   return [
     {

@@ -17,8 +17,8 @@ import type { Outlook } from '../../model/sizing/work';
 import { type Search, type SmallestFleet, searchesOf } from './search';
 
 /** Returns the searches that find a cluster's smallest fleet. Components on the same machines are searched together. */
-const searchesFor = remembered((cluster: Description) =>
-  searchesOf(placedFleetOf(cluster), [...leastNodes(cluster.demand.subject).keys()]),
+const searchesFor = remembered((described: Description) =>
+  searchesOf(placedFleetOf(described), [...leastNodes(described.demand.subject).keys()]),
 );
 
 /** The node counts of one component. Each count is searched for on first use. */
@@ -34,15 +34,15 @@ export interface Counter {
 }
 
 /** Returns a counter for each component except PD. For the cluster's own demand the counters are cached and shared. */
-export function countersOf(cluster: Description, demand: Demand): readonly Counter[] {
-  return demand === cluster.demand ? cachedCounters(cluster) : newCounters(cluster, demand);
+export function countersOf(described: Description, demand: Demand): readonly Counter[] {
+  return demand === described.demand ? cachedCounters(described) : newCounters(described, demand);
 }
 
-const cachedCounters = remembered((cluster: Description) => newCounters(cluster, cluster.demand));
+const cachedCounters = remembered((described: Description) => newCounters(described, described.demand));
 
-function newCounters(cluster: Description, demand: Demand): Counter[] {
-  const componentOrder = [...leastNodes(cluster.demand.subject).keys()];
-  return searchesFor(cluster)
+function newCounters(described: Description, demand: Demand): Counter[] {
+  const componentOrder = [...leastNodes(described.demand.subject).keys()];
+  return searchesFor(described)
     .flatMap((search) => {
       const smallestCache = new Map<string, SmallestFleet>();
       const smallest = (outlook: Outlook) =>
@@ -63,7 +63,7 @@ function newCounters(cluster: Description, demand: Demand): Counter[] {
  * counts: one for disk space and one for load. The larger of the two is the number of nodes needed.
  */
 export function countedInputs(
-  cluster: Description,
+  described: Description,
   demand: Demand,
   counters: readonly Counter[],
   horizon: number,
@@ -71,7 +71,7 @@ export function countedInputs(
 ): [string, GivenValue][] {
   // Returns counters that consider only disk space if `isDisk` is true, and otherwise everything except disk space.
   const countersLimitedBy = (isDisk: boolean) =>
-    countersOf(cluster, {
+    countersOf(described, {
       ...demand,
       works: demand.works.map((work) =>
         (work.resource === 'disk-space') === isDisk ? work : { ...work, limit: Number.POSITIVE_INFINITY },

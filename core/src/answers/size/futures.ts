@@ -58,11 +58,11 @@ function needsMachines(usage: Usage): boolean {
  * Returns two lazy functions per future, which judge the cluster in the given month. `holds` is faster than
  * `shortfalls`, because it stops at the first shortfall.
  */
-function judgesIn(cluster: Description, month: number, costs?: QueryCosts): Judge[] {
-  const futures = futuresFor(cluster.demand, costs);
-  return cached(judgesByMonth(cluster, futures), month, () =>
+function judgesIn(described: Description, month: number, costs?: QueryCosts): Judge[] {
+  const futures = futuresFor(described.demand, costs);
+  return cached(judgesByMonth(described, futures), month, () =>
     futures.map((future) => {
-      const [fleet, demand] = [placedFleetOf(cluster), withoutGuessedDisks(future)];
+      const [fleet, demand] = [placedFleetOf(described), withoutGuessedDisks(future)];
       const holds = once(() => !exceedsAnyLimit(fleet, demand, { month, end: 'mid' }, needsMachines));
       return { holds, shortfalls: once(() => (holds() ? [] : shortfallsOf(fleet, demand, month))) };
     }),
@@ -77,13 +77,13 @@ interface Judge {
 const judgesByMonth = rememberedPair((_: Description, _futures: Demand[]) => new Map<number, Judge[]>());
 
 /** Returns the shortfalls of each future in `month`. */
-function shortfallsByFuture(cluster: Description, month: number, costs?: QueryCosts): Shortfall[][] {
-  return judgesIn(cluster, month, costs).map(({ shortfalls }) => shortfalls());
+function shortfallsByFuture(described: Description, month: number, costs?: QueryCosts): Shortfall[][] {
+  return judgesIn(described, month, costs).map(({ shortfalls }) => shortfalls());
 }
 
 /** Returns the fraction of the futures in which the nodes are enough for `horizon` months. */
-export function holdingShareOf(cluster: Description, horizon: number, costs?: QueryCosts): number {
-  return judgesIn(cluster, horizon, costs).filter(({ holds }) => holds()).length / futureCount;
+export function holdingShareOf(described: Description, horizon: number, costs?: QueryCosts): number {
+  return judgesIn(described, horizon, costs).filter(({ holds }) => holds()).length / futureCount;
 }
 
 /**
@@ -91,15 +91,15 @@ export function holdingShareOf(cluster: Description, horizon: number, costs?: Qu
  * only as many futures as it takes to decide that.
  */
 export function unlikelyEstimateOf(
-  cluster: Description,
+  described: Description,
   horizon: number,
 ): Pick<Shortfall, 'component' | 'resource'> | undefined {
   let holding = 0;
-  for (const { holds } of judgesIn(cluster, horizon)) {
+  for (const { holds } of judgesIn(described, horizon)) {
     if (holds()) holding++;
     if (2 * holding >= futureCount) return undefined;
   }
-  const failing = judgesIn(cluster, horizon).filter(({ holds }) => !holds());
+  const failing = judgesIn(described, horizon).filter(({ holds }) => !holds());
   // Stop once the remaining futures cannot put another resource first.
   for (let judged = Math.ceil(failing.length / 2); ; judged++) {
     const [first, second] = shortagesAmong(failing.slice(0, judged).map(({ shortfalls }) => shortfalls()));
@@ -110,19 +110,23 @@ export function unlikelyEstimateOf(
 
 /** Returns in how many futures the nodes of one component are not enough for `horizon` months. */
 export function countMissedFutures(
-  cluster: Description,
+  described: Description,
   horizon: number,
   component: Component,
   costs?: QueryCosts,
 ): number {
-  return shortfallsByFuture(cluster, horizon, costs).filter((shortfalls) =>
+  return shortfallsByFuture(described, horizon, costs).filter((shortfalls) =>
     shortfalls.some((shortfall) => shortfall.component === component),
   ).length;
 }
 
 /** Returns the resources that run short in some futures, the most frequent first. */
-export function shortagesOf(cluster: Description, horizon: number, costs?: QueryCosts): Design['shortages'] {
-  return shortagesAmong(shortfallsByFuture(cluster, horizon, costs));
+export function shortagesOf(
+  described: Description,
+  horizon: number,
+  costs?: QueryCosts,
+): Design['shortages'] {
+  return shortagesAmong(shortfallsByFuture(described, horizon, costs));
 }
 
 function shortagesAmong(futures: readonly Shortfall[][]): Design['shortages'] {
@@ -139,8 +143,8 @@ function shortagesAmong(futures: readonly Shortfall[][]): Design['shortages'] {
 }
 
 /** Returns the first month in which a resource runs short by the middle estimates, and that resource. */
-export function firstShortageOf(cluster: Description, horizon: number): Design['runsOut'] {
-  const shortfallsIn = (month: number) => shortfallsOf(placedFleetOf(cluster), cluster.demand, month);
+export function firstShortageOf(described: Description, horizon: number): Design['runsOut'] {
+  const shortfallsIn = (month: number) => shortfallsOf(placedFleetOf(described), described.demand, month);
   const month = fewest(
     (candidateMonth) => shortfallsIn(candidateMonth).length > 0,
     horizon,

@@ -27,11 +27,11 @@ const messages = {
 type GrowthRow = Unrendered<GrowthLimit>;
 
 /** Returns one row for each limit that the plan's growth reaches, the nearest first. */
-export function growthOf(cluster: Description, today: string | undefined): GrowthRow[] {
-  const { sheet, forecast, growing } = cluster.demand;
+export function growthOf(described: Description, today: string | undefined): GrowthRow[] {
+  const { sheet, forecast, growing } = described.demand;
   const data = sheet.value('data');
   if (!dataChanges(forecast) || data === undefined) return [];
-  return limitsOf(cluster)
+  return limitsOf(described)
     .flatMap(({ limit, bytes: limitBytes, name, fill }): GrowthRow[] => {
       // Returns the month and the day on which the limit is reached, or undefined if it never is. The growth and the
       // limit are both uncertain, and the arguments choose the low, middle or high estimate of each.
@@ -40,7 +40,7 @@ export function growthOf(cluster: Description, today: string | undefined): Growt
           (month) =>
             fill === undefined
               ? data[end] * growing.data(month, end) >= limitBytes[limitEnd]
-              : isAnyDiskFullerThan(cluster, fill, { month, end }),
+              : isAnyDiskFullerThan(described, fill, { month, end }),
           forecast,
         );
       const expected = reachedAt('mid', 'mid');
@@ -108,15 +108,15 @@ interface Limit {
   readonly fill?: number;
 }
 
-function limitsOf(cluster: Description): Limit[] {
-  const { subject, sheet } = cluster.demand;
+function limitsOf(described: Description): Limit[] {
+  const { subject, sheet } = described.demand;
   const ratio = diskLimitsOf(subject).lowSpace;
-  const lowSpace = lowSpaceShare(cluster.demand);
+  const lowSpace = lowSpaceShare(described.demand);
   const usableShare = sheet.value('usable_share')?.mid ?? lowSpace;
   const headroom = sheet.value('headroom')?.mid ?? 0;
   const limits: Limit[] = [];
   const addDisks = (limit: Limit['limit'], fill: number, name: Message) => {
-    const limitBytes = usableBytes(cluster, sheet, fill);
+    const limitBytes = usableBytes(described, sheet, fill);
     if (limitBytes !== undefined) limits.push({ limit, bytes: limitBytes, name, fill });
   };
   addDisks('lowSpace', lowSpace, message(messages.lowSpace, { share: printShare(ratio) }));

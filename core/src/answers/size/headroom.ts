@@ -22,38 +22,38 @@ import { type FoundLimit, searchLimit } from './holds/limit-search';
  * read.
  */
 export const headroomOf = remembered(
-  (cluster: Description): Headroom =>
+  (described: Description): Headroom =>
     lazyFields<Headroom>({
-      data: () => dataLimitOf(cluster)?.limit ?? null,
-      qps: () => qpsLimitOf(cluster)?.limit ?? null,
+      data: () => dataLimitOf(described)?.limit ?? null,
+      qps: () => qpsLimitOf(described)?.limit ?? null,
     }),
 );
 
 /** Returns the most data under a value of `objectives.repair`, by default the plan's. It is null if the disks are unknown. */
-export function dataLimitOf(cluster: Description, wanted?: RepairWay): FoundLimit | null {
-  return dataSearchOf(cluster)(repairWayOf(cluster.demand.subject, wanted));
+export function dataLimitOf(described: Description, wanted?: RepairWay): FoundLimit | null {
+  return dataSearchOf(described)(repairWayOf(described.demand.subject, wanted));
 }
 
-const dataSearchOf = remembered((cluster: Description) => {
-  const { subject } = cluster.demand;
+const dataSearchOf = remembered((described: Description) => {
+  const { subject } = described.demand;
   const { plan, shapes, workload } = subject;
   const knowsDisks = shapes.tikv.count > 0 && !componentsWithUnknownDisks(subject).includes('tikv');
   const canScale =
     unreadForCounts(plan) === undefined && knowsDisks && (plan !== undefined || workload.knowsData);
-  const today = valueToday(cluster.demand, 'data');
+  const today = valueToday(described.demand, 'data');
   // All searches begin with the same values.
   const isExact = hasOnlyGuessedFactors(subject);
-  const demands = new Map<number | undefined, Demand>(isExact ? [] : [[today, cluster.demand]]);
+  const demands = new Map<number | undefined, Demand>(isExact ? [] : [[today, described.demand]]);
   const demandAt = (bytes: number) =>
-    cached(demands, bytes, () => asTodays('data', demandOf(withData(cluster.demand, bytes, isExact))));
+    cached(demands, bytes, () => asTodays('data', demandOf(withData(described.demand, bytes, isExact))));
   const limits = new Map<RepairWay, FoundLimit | null>();
   const start = Math.min(1e12, shapes.tikv.diskBytes || 1e12);
   const limitUnder = (way: RepairWay): FoundLimit | null =>
     cached(limits, way, () => {
       if (!canScale) return null;
-      const found = searchLimit(cluster, { today, start, least: 1e6, demandAt, way, counts: () => true });
+      const found = searchLimit(described, { today, start, least: 1e6, demandAt, way, counts: () => true });
       return (
-        found && confirmedLimit(cluster, found, demandAt, () => limitUnder('in-place')?.limit.most.mid ?? 0)
+        found && confirmedLimit(described, found, demandAt, () => limitUnder('in-place')?.limit.most.mid ?? 0)
       );
     });
   return limitUnder;
@@ -76,8 +76,8 @@ function hasOnlyGuessedFactors({ plan, measured }: Subject): boolean {
 const limitsQueries = ({ resource }: Usage) => resource !== 'disk-space';
 
 /** Returns the most QPS that the uses allow for which `counts` is true. It is null if the load cannot be scaled. */
-export function qpsLimitOf(cluster: Description, counts = limitsQueries): FoundLimit | null {
-  const { subject } = cluster.demand;
+export function qpsLimitOf(described: Description, counts = limitsQueries): FoundLimit | null {
+  const { subject } = described.demand;
   const { plan, shapes } = subject;
   if (plan === undefined || unreadForCounts(plan) !== undefined) return null;
   // A measured CPU use can be scaled only if the load at which it was measured is known, and explains that use.
@@ -86,14 +86,14 @@ export function qpsLimitOf(cluster: Description, counts = limitsQueries): FoundL
   const knowsCpu = (role: 'tidb' | 'tikv') =>
     plan.observed[`${role}Cpu`] === undefined ? shapes[role].cpuCores !== undefined : hasMeasuredLoad;
   if (!knowsCpu('tikv') || !(subject.isTikvAlone || knowsCpu('tidb'))) return null;
-  const today = valueToday(cluster.demand, 'queries');
-  return searchLimit(cluster, {
+  const today = valueToday(described.demand, 'queries');
+  return searchLimit(described, {
     today,
     start: 10_000,
     least: 0.01,
     way: repairWayOf(subject),
     demandAt: (qps) =>
-      qps === today ? cluster.demand : asTodays('queries', demandOf(withQps(subject, plan, qps))),
+      qps === today ? described.demand : asTodays('queries', demandOf(withQps(subject, plan, qps))),
     counts,
   });
 }

@@ -11,13 +11,13 @@ import { orderedCountsOf } from './verdict/accepted-orders';
 
 /** Returns the fraction of the futures in which the nodes are enough. Null if the load or the stores' disks are unknown. */
 export function lastingShareOf(
-  cluster: Description,
+  described: Description,
   orders: readonly Order[],
   horizon: number,
 ): number | null {
   // If an order is short of nodes because a failure must be survived, it is short in every future.
   if (orders.some(({ short, because }) => short !== null && because === 'failures')) return 0;
-  return lacksInputs(cluster, orders) ? null : holdingShareOf(cluster, horizon);
+  return lacksInputs(described, orders) ? null : holdingShareOf(described, horizon);
 }
 
 /** Returns true if the load or the size of a store's disk is unknown. */
@@ -31,13 +31,13 @@ function lacksInputs({ demand }: Description, orders: readonly Order[]): boolean
 }
 
 /** Returns a count for each order, with which all components together are enough in 80 % of the futures. */
-export function safeCountsOf(cluster: Description, orders: readonly Order[], horizon: number): number[] {
+export function safeCountsOf(described: Description, orders: readonly Order[], horizon: number): number[] {
   // `because` is null if the load is unknown or a formula sets the count, and then there is no count to search for.
-  const counters = countersOf(cluster, cluster.demand).filter((counter) =>
+  const counters = countersOf(described, described.demand).filter((counter) =>
     orders.some(({ component, because }) => component === counter.component && because !== null),
   );
-  const ordered = new Map(counters.map((one) => [one.search, orderedCountsOf(cluster, one, horizon)]));
-  const safe = new LikelyCounts(cluster, counters, horizon).fewestFor(recommendedShare, ordered);
+  const ordered = new Map(counters.map((one) => [one.search, orderedCountsOf(described, one, horizon)]));
+  const safe = new LikelyCounts(described, counters, horizon).fewestFor(recommendedShare, ordered);
   return orders.map((order) => {
     const counter = counters.find(({ component }) => component === order.component);
     return Math.max(order.count.mid, counter ? countIn(safe, counter) : 0);

@@ -35,11 +35,11 @@ export class LikelyCounts {
 
   /** `counters` are those of the components whose count follows from a load. */
   constructor(
-    private readonly cluster: Description,
+    private readonly described: Description,
     private readonly counters: readonly Counter[],
     private readonly horizon: number,
   ) {
-    this.futures = futuresFor(cluster.demand);
+    this.futures = futuresFor(described.demand);
     this.searches = [...new Set(counters.map(({ search }) => search))];
   }
 
@@ -93,7 +93,7 @@ export class LikelyCounts {
 
   /** Returns the futures in which PD's leader is overloaded, whatever the other counts are. */
   private readonly beyondPd = once(() => {
-    const { groups, rules, tolerance } = placedFleetOf(this.cluster);
+    const { groups, rules, tolerance } = placedFleetOf(this.described);
     const fleet = { groups, rules, tolerance: { ...tolerance, unit: 'nothing' } } as const;
     const isOverloaded = (future: Demand) =>
       exceedsAnyLimit(
@@ -145,7 +145,7 @@ export class LikelyCounts {
     guess: number,
   ): FleetCounts {
     const start = countsOf(fleet, search);
-    const isEnoughInMiddle = search.acceptsIn(this.cluster.demand, { month: this.horizon, end: 'mid' });
+    const isEnoughInMiddle = search.acceptsIn(this.described.demand, { month: this.horizon, end: 'mid' });
     const accepts = (counts: Counts) =>
       covers(counts, start) ||
       (isEnoughInMiddle(counts) && this.holds(new Map(fleet).set(search, counts), share));
@@ -183,7 +183,7 @@ export class LikelyCounts {
   private isNoWorse(larger: Counts, smaller: Counts): boolean {
     if (!covers(larger, smaller)) return false;
     const stores = tikvMachinesIn(smaller);
-    return stores > this.cluster.demand.subject.replicas || stores === tikvMachinesIn(larger);
+    return stores > this.described.demand.subject.replicas || stores === tikvMachinesIn(larger);
   }
 }
 

@@ -50,12 +50,12 @@ const stepCount = 12;
  * node count of one component.
  */
 export function* limitCurve(
-  cluster: Description,
+  described: Description,
   counters: readonly Counter[],
   orders: readonly Order[],
   { horizon, today }: CurveOptions,
 ): Steps<Unrendered<LimitCurve> | null> {
-  const { demand } = cluster;
+  const { demand } = described;
   const orderOf = ({ component }: Counter) => orders.find((order) => order.component === component);
   // Skip the components whose load is unknown. Their orders give no reason for the count, so `because` is null.
   // It is also null if no count is enough, but such a component does reach a limit.
@@ -66,7 +66,7 @@ export function* limitCurve(
   // If some components have too few nodes by the middle estimates, consider only those. The others may look overloaded
   // merely because they share machines with them.
   const shortCounters = searchedCounters.filter((counter) =>
-    proposedOrdersOf(cluster, horizon).some(
+    proposedOrdersOf(described, horizon).some(
       ({ component, short }) => component === counter.component && short,
     ),
   );
@@ -76,17 +76,18 @@ export function* limitCurve(
     candidates.map((counter) => withUsages(counter)),
     demand,
   );
-  if (deciding === undefined || unknownIfGuessed(cluster, deciding.usage) !== undefined) return null;
+  if (deciding === undefined || unknownIfGuessed(described, deciding.usage) !== undefined) return null;
   // `judged` is the candidate that reaches its limit first, with today's node counts.
   const { judged: presentNodes, usage } = deciding;
   const nodesAfterOrder =
-    orderOf(presentNodes)?.short && withUsages(presentNodes, orderedCountsOf(cluster, presentNodes, horizon));
+    orderOf(presentNodes)?.short &&
+    withUsages(presentNodes, orderedCountsOf(described, presentNodes, horizon));
   // The judge expects PD to balance the stores. But no failure makes a disk emptier than a dump shows it.
   const { component, resource, limit } = usage;
-  const fullest = resource === 'disk-space' ? fullestInService(cluster, component) : undefined;
+  const fullest = resource === 'disk-space' ? fullestInService(described, component) : undefined;
   const leastUse = fullest
-    ? fullest.use + (usage.failure ? repairShareOf(cluster, fullest.scope) : 0)
-    : unevenFillOf(cluster, usage);
+    ? fullest.use + (usage.failure ? repairShareOf(described, fullest.scope) : 0)
+    : unevenFillOf(described, usage);
   const presentUse = (outlook: Outlook) =>
     Math.max(leastUse, highestUseOf(presentNodes, usage, demand, outlook).use);
   const months = hasGrowth(demand) ? monthsOf(deciding, horizon) : [0];
@@ -120,19 +121,19 @@ export function* limitCurve(
 }
 
 /** Returns today's fill of the fullest of unequal disks, for a limit with all nodes up. The judge may only have their mean. */
-function unevenFillOf(cluster: Description, { component, resource, failure }: Shortfall): number {
-  if (resource !== 'disk-space' || failure !== undefined || !hasUnequalDisks(placedFleetOf(cluster)))
+function unevenFillOf(described: Description, { component, resource, failure }: Shortfall): number {
+  if (resource !== 'disk-space' || failure !== undefined || !hasUnequalDisks(placedFleetOf(described)))
     return 0;
-  const uses = usesOf(cluster, 0, needsSampleOf(cluster));
+  const uses = usesOf(described, 0, needsSampleOf(described));
   return uses.find((one) => one.component === component && one.resource === resource)?.use ?? 0;
 }
 
 /** Returns the share of its disk that a repair adds to a store that compresses worse. The judge knows all other stores. */
-function repairShareOf(cluster: Description, id: string): number {
-  const disk = storeDisks(cluster).get(id);
-  const store = cluster.demand.subject.cluster.instances.find((instance) => instance.id === id);
+function repairShareOf(described: Description, id: string): number {
+  const disk = storeDisks(described).get(id);
+  const store = described.demand.subject.cluster.instances.find((instance) => instance.id === id);
   if (!disk?.compressesWorse || store === undefined) return 0;
-  const repair = diskPartsReader(repairingInPlace(cluster), 0)(store).find(({ name }) => name === 'repair');
+  const repair = diskPartsReader(repairingInPlace(described), 0)(store).find(({ name }) => name === 'repair');
   return (repair?.bytes.mid ?? 0) / disk.sizeBytes;
 }
 

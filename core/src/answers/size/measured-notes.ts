@@ -50,19 +50,19 @@ const messages = {
 };
 
 /** Compares a stated share of disks of unknown size with their limit. */
-export function statedFillNotes(cluster: Description): Message[] {
-  const { subject } = cluster.demand;
-  const room = statedFillOf(subject) && roomOf(assumedHeadroomOf(cluster).equipped);
-  const fullest = room && diskFills(cluster).find(({ node }) => node.role === 'tikv');
+export function statedFillNotes(described: Description): Message[] {
+  const { subject } = described.demand;
+  const room = statedFillOf(subject) && roomOf(assumedHeadroomOf(described).equipped);
+  const fullest = room && diskFills(described).find(({ node }) => node.role === 'tikv');
   if (!room || !fullest) return [];
   return [message(messages.statedFill, { fill: printShare(fullest.fill), limit: printMostShare(room.fill) })];
 }
 
 /** Returns a note if the placeholder files are at least a quarter of the measured space, as in a new cluster. */
-export function placeholderNotes(cluster: Description): Message[] {
-  if (cluster.data.isAssumed || !storedSizeOf(cluster).includesPlaceholder) return [];
-  const disks = cluster.stores.flatMap(
-    ({ node }) => (node.role === 'tikv' && storeDisks(cluster).get(node.id)) || [],
+export function placeholderNotes(described: Description): Message[] {
+  if (described.data.isAssumed || !storedSizeOf(described).includesPlaceholder) return [];
+  const disks = described.stores.flatMap(
+    ({ node }) => (node.role === 'tikv' && storeDisks(described).get(node.id)) || [],
   );
   const files = sum(disks.map(({ placeholderBytes }) => placeholderBytes));
   const used = sum(disks.map(({ ownBytes }) => ownBytes));
@@ -72,9 +72,9 @@ export function placeholderNotes(cluster: Description): Message[] {
 }
 
 /** Returns a note if the fullest disk stays fuller than the others, however PD balances them. */
-export function compressionNotes(cluster: Description): Message[] {
-  const store = fullestInService(cluster, 'tikv')?.scope;
-  return store && storeDisks(cluster).get(store)?.compressesWorse && !cluster.stores.some(isUseEstimated)
+export function compressionNotes(described: Description): Message[] {
+  const store = fullestInService(described, 'tikv')?.scope;
+  return store && storeDisks(described).get(store)?.compressesWorse && !described.stores.some(isUseEstimated)
     ? [message(messages.compression, { store })]
     : [];
 }

@@ -49,18 +49,18 @@ const causes: Readonly<Record<string, Template>> = {
  * TiDB's connections may not fit. An unknown memory size is only listed as an assumption.
  */
 export function memoryCheck(
-  cluster: Description,
+  described: Description,
   horizon: number,
   ordersForMemory: boolean,
   today?: string,
 ): Check {
-  const unknownBudgets = memoryBudgetsOf(cluster, horizon).filter(({ status }) => status === 'unknown');
+  const unknownBudgets = memoryBudgetsOf(described, horizon).filter(({ status }) => status === 'unknown');
   const roles = unknownBudgets.flatMap(({ components }) => components.map(roleOf));
   const missingKeys = [...new Set(roles)].map((role) => `hardware.${role}.memory`);
   const memoryTrouble =
-    budgetTrouble(cluster, horizon, undefined, today) ??
-    observedTrouble(cluster) ??
-    poolTrouble(cluster, horizon);
+    budgetTrouble(described, horizon, undefined, today) ??
+    observedTrouble(described) ??
+    poolTrouble(described, horizon);
   // The higher weight gives this failure the headline, unless the order already adds nodes for memory.
   const weight = memoryTrouble?.status === 'failed' && !ordersForMemory ? 1 : 0;
   return {
@@ -71,8 +71,8 @@ export function memoryCheck(
 }
 
 /** Returns a warning if a role uses more memory than expected, according to the plan's measurements. */
-export function observedTrouble(cluster: Description, onlyComponent?: Component): Trouble | undefined {
-  const excessiveUse = observedMemory(cluster).find(
+export function observedTrouble(described: Description, onlyComponent?: Component): Trouble | undefined {
+  const excessiveUse = observedMemory(described).find(
     ({ isRisk, role }) => isRisk && (!onlyComponent || roleOf(onlyComponent) === role),
   );
   if (excessiveUse === undefined) return undefined;
@@ -85,13 +85,13 @@ export function observedTrouble(cluster: Description, onlyComponent?: Component)
 }
 
 /** Returns today's trouble of the machines or Pods on which each component runs. */
-export function memoryTroubles(cluster: Description): [component: Component, trouble: Trouble][] {
-  const components = new Set(memoryBudgetsOf(cluster, 0).flatMap((budget) => budget.components));
+export function memoryTroubles(described: Description): [component: Component, trouble: Trouble][] {
+  const components = new Set(memoryBudgetsOf(described, 0).flatMap((budget) => budget.components));
   return [...components].flatMap((component): [Component, Trouble][] => {
     const memoryTrouble =
-      budgetTrouble(cluster, 0, component) ??
-      observedTrouble(cluster, component) ??
-      (component === 'tidb' ? poolTrouble(cluster, 0) : undefined);
+      budgetTrouble(described, 0, component) ??
+      observedTrouble(described, component) ??
+      (component === 'tidb' ? poolTrouble(described, 0) : undefined);
     return memoryTrouble === undefined ? [] : [[component, memoryTrouble]];
   });
 }
@@ -101,31 +101,31 @@ export function memoryTroubles(cluster: Description): [component: Component, tro
  * the first month with too little memory, or at the horizon if there is no such month.
  */
 function budgetTrouble(
-  cluster: Description,
+  described: Description,
   horizon: number,
   onlyComponent?: Component,
   today?: string,
 ): Trouble | undefined {
   const worstIn = (month: number) =>
     worstExcesses(
-      memoryBudgetsOf(cluster, month).filter(
+      memoryBudgetsOf(described, month).filter(
         ({ components }) => !onlyComponent || components.includes(onlyComponent),
       ),
     )[0];
   const failsIn = (month: number) => worstIn(month)?.status === 'failed';
-  const first = firstTimeOf(failsIn, cluster.demand.forecast, horizon);
+  const first = firstTimeOf(failsIn, described.demand.forecast, horizon);
   const month = first?.month ?? horizon;
   const worst = worstIn(month);
   if (worst === undefined) return undefined;
-  const { subject } = cluster.demand;
+  const { subject } = described.demand;
   const print = (bytes: number) => printBytes(bytes, familiesOf(subject.cluster, subject.plan).memory);
   // `capped` is the process that exceeds its own limit, if any.
   const scope = worst.capped?.instance.id ?? worst.budget.scope;
   const amount = comparableBytes(worst) / worst.availableBytes;
   if (worst.status === 'warning') {
     // The limits do not grow, so the headline has the sum of today's rows.
-    const today = memoryBudgetsOf(cluster, 0).find((budget) => budget.scope === worst.budget.scope);
-    const title = memoryTitleOf(cluster, today ?? worst.budget)?.title;
+    const today = memoryBudgetsOf(described, 0).find((budget) => budget.scope === worst.budget.scope);
+    const title = memoryTitleOf(described, today ?? worst.budget)?.title;
     return {
       ...trouble('warning', ...(typeof title === 'object' ? [title] : []), message(overcommitted, { scope })),
       amount,
@@ -137,7 +137,7 @@ function budgetTrouble(
         'warning',
         message(messages.later, {
           scope,
-          when: deadlineText(first, cluster.demand.forecast, today),
+          when: deadlineText(first, described.demand.forecast, today),
         }),
       );
 }

@@ -50,39 +50,39 @@ const orderCache = remembered((_: readonly Counter[]) => new Map<number, readonl
  * unless the plan sets it by a formula. Only `ordersOf` gives the orders that the verdict accepts.
  */
 export function proposedOrdersOf(
-  cluster: Description,
-  horizon = plannedMonths(cluster),
-  demand = cluster.demand,
-  counters = countersOf(cluster, demand),
+  described: Description,
+  horizon = plannedMonths(described),
+  demand = described.demand,
+  counters = countersOf(described, demand),
 ): readonly Order[] {
-  return cached(orderCache(counters), horizon, () => newOrders(cluster, horizon, demand, counters));
+  return cached(orderCache(counters), horizon, () => newOrders(described, horizon, demand, counters));
 }
 
 function newOrders(
-  cluster: Description,
+  described: Description,
   horizon: number,
   demand: Demand,
   counters: readonly Counter[],
 ): Order[] {
   const planSetsCounts = demand.subject.plan?.formulas.some(({ name }) => countFormula.test(name));
   const sheet = planSetsCounts
-    ? demand.sheet.with(countedInputs(cluster, demand, counters, horizon))
+    ? demand.sheet.with(countedInputs(described, demand, counters, horizon))
     : undefined;
   const orders = counters.map((counter) => {
-    const order = orderOf(cluster, demand, counter, horizon);
+    const order = orderOf(described, demand, counter, horizon);
     const formulaCount = sheet?.value(`${counter.component}_count`);
     return formulaCount === undefined ||
       !counter.smallest({ month: horizon, end: 'mid' }).isAccepted ||
       Math.round(formulaCount.mid) === order.count.mid
       ? order
-      : fixedOrder(cluster, demand, counter.component, formulaCount);
+      : fixedOrder(described, demand, counter.component, formulaCount);
   });
-  const disks = demand === cluster.demand ? diskOrdersOf(cluster, horizon) : [];
+  const disks = demand === described.demand ? diskOrdersOf(described, horizon) : [];
   return [
     ...orders.map((order) => withDisk(order, disks)),
-    ...pdOrder(cluster, demand, horizon),
-    ...monitoringOrder(cluster, demand, horizon),
-  ].map((order) => withOutOfService(order, cluster, demand, horizon));
+    ...pdOrder(described, demand, horizon),
+    ...monitoringOrder(described, demand, horizon),
+  ].map((order) => withOutOfService(order, described, demand, horizon));
 }
 
 /**
@@ -94,13 +94,13 @@ function withDisk(order: Order, disks: readonly DiskOrder[]): Order {
   return disk === undefined ? order : { ...order, each: { ...order.each, diskBytes: disk.bytes } };
 }
 
-function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon: number): Order {
+function orderOf(described: Description, demand: Demand, counter: Counter, horizon: number): Order {
   const { component, search } = counter;
   const present = instancesOf(demand.subject.cluster, component).length;
   const count = counter.range(horizon);
   const { counts, isAccepted } = counter.smallest({ month: horizon, end: 'mid' });
   // If no count is enough, nothing is ordered. The verdict names the cause.
-  if (!isAccepted) return fixedOrder(cluster, demand, component, exactly(present));
+  if (!isAccepted) return fixedOrder(described, demand, component, exactly(present));
   const lacksBy = (month: number) => lacksOf(counter, search.today, demand, month);
   const isShort = count.mid > present;
   const reason = isShort || knowsLoad(demand, component) ? reasonFor(counter, demand, horizon) : null;
@@ -108,14 +108,14 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
   const scheduled = (demand.subject.plan?.computeNodes ?? []).map(({ replicas }) => replicas);
   const isScheduled = component === 'tiflash-compute' && isShort && scheduled.includes(count.mid);
   if (isScheduled && !lacksBy(horizon).some((lack) => 'resource' in lack))
-    return fixedOrder(cluster, demand, component, exactly(present));
+    return fixedOrder(described, demand, component, exactly(present));
   // The reason `failures` means that only fault tolerance needs this many nodes, so further nodes are spare. But if the
   // disk sizes are unknown, every store may be needed for its space. The reason is then `disk-space`.
   const because =
     !isShort && reason === 'failures' && fillsUnknownDisks(demand, component) ? 'disk-space' : reason;
   const isShortAt = (month: number) => lacksBy(month).length > 0;
   const firstShortMonth = isShort ? (fewest(isShortAt, 0, horizon) ?? horizon) : undefined;
-  const add = newNodesOf(cluster, counts, component);
+  const add = newNodesOf(described, counts, component);
   const firstLacks = firstShortMonth === undefined ? [] : lacksBy(firstShortMonth);
   const onlyFillsDisk = firstLacks.length > 0 && firstLacks.every((lack) => 'isFirstTarget' in lack);
   // The resource that decides the last count may have room on the first day, as the disks do beside a nightly job.
@@ -133,7 +133,7 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
   );
   const allUp = failures.includes(undefined);
   const [worstFailure] = firstReason === 'disk-space' && !allUp ? failures : [];
-  const lostLevel = worstFailure === undefined ? undefined : lostLevelOf(cluster, component, worstFailure);
+  const lostLevel = worstFailure === undefined ? undefined : lostLevelOf(described, component, worstFailure);
   const fewerFillDisk =
     component === 'tikv' &&
     count.mid < present &&
@@ -161,7 +161,7 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
             ...(firstResource && { resource: firstResource }),
             ...(onlyFillsDisk && { only: 'fills-disk' }),
             ...(lostLevel && { lost: lostLevel }),
-            ...(component === 'tikv' && writeStopOf(cluster) && { refusesWrites: true }),
+            ...(component === 'tikv' && writeStopOf(described) && { refusesWrites: true }),
           },
     larger: null,
     ...(!isMeasured(demand, component, because) && { isEstimated: true }),
@@ -185,16 +185,20 @@ export function isMeasured({ subject }: Demand, component: Component, because: O
 }
 
 /** Returns the level of a failure, such as `zone` or `machine`. Undefined if only one store fails. */
-export function lostLevelOf(cluster: Description, component: Component, failure: string): string | undefined {
+export function lostLevelOf(
+  described: Description,
+  component: Component,
+  failure: string,
+): string | undefined {
   // `tolerance` says what the cluster must survive. `unit` is `machine` if a machine or a whole domain may fail, and
   // `keys` are the labels that identify such a domain, from coarse to fine.
-  const { unit, keys } = placedFleetOf(cluster).tolerance;
+  const { unit, keys } = placedFleetOf(described).tolerance;
   if (unit !== 'machine') return undefined;
   // A failure without a name is that of a domain of the objective's level.
   const level = /([^/=]+)=[^=]*$/.exec(failure)?.[1] ?? keys.at(-1);
   if (level === 'store' || level === 'tiflash') return undefined;
   if (level !== undefined && !isMachineLevel(level)) return levelName(level);
-  const stores = cluster.nodes.filter(({ role }) => role === roleOf(component));
+  const stores = described.nodes.filter(({ role }) => role === roleOf(component));
   return new Set(stores.map(({ machine }) => machine)).size < stores.length ? 'machine' : undefined;
 }
 
@@ -241,7 +245,7 @@ function reasonFor(counter: Counter, demand: Demand, month: number): Resource | 
 
 /** Returns the order for a count that a formula sets. */
 function fixedOrder(
-  cluster: Description,
+  described: Description,
   demand: Demand,
   component: Component,
   { low, mid, high }: Interval,
@@ -253,7 +257,7 @@ function fixedOrder(
     component,
     present,
     count,
-    add: extraNodes(cluster, component, missingCount),
+    add: extraNodes(described, component, missingCount),
     each: nodeHardwareOf(demand, component),
     because: null,
     short: missingCount > 0 ? { month: 0, ...deadlineIn(0, demand), allUp: false } : null,
@@ -265,11 +269,11 @@ function fixedOrder(
  * Returns PD's order. The count depends only on fault tolerance. PD's leader does all the work, so more load needs
  * larger machines and not more of them.
  */
-function pdOrder(cluster: Description, demand: Demand, horizon: number): Order[] {
+function pdOrder(described: Description, demand: Demand, horizon: number): Order[] {
   const { sheet, subject, works } = demand;
   const count = sheet.value('pd_count');
-  if (count === undefined || cluster.standings.members === 'unknown' || listsOnlyStores(subject)) return [];
-  const order: Order = { ...fixedOrder(cluster, demand, 'pd', count), because: 'failures' };
+  if (count === undefined || described.standings.members === 'unknown' || listsOnlyStores(subject)) return [];
+  const order: Order = { ...fixedOrder(described, demand, 'pd', count), because: 'failures' };
   const cpu = works.find(({ component, resource }) => component === 'pd' && resource === 'cpu');
   const cores =
     cpu === undefined ? 0 : Math.ceil(cpu.amount({ month: horizon, end: 'mid' }, subject.stores) / cpu.limit);
@@ -285,11 +289,11 @@ function pdOrder(cluster: Description, demand: Demand, horizon: number): Order[]
  * Returns the order for one Prometheus. If its disk is unknown, it gets the advised size, or more if the metrics need
  * more.
  */
-function monitoringOrder(cluster: Description, demand: Demand, horizon: number): Order[] {
+function monitoringOrder(described: Description, demand: Demand, horizon: number): Order[] {
   const { count, diskBytes } = demand.subject.shapes.monitoring;
   if (count === 0) return [];
-  const order = fixedOrder(cluster, demand, 'monitoring', exactly(1));
-  const needed = diskBytes ?? roundUpToPrintedBytes(leastDiskOf(cluster, 'monitoring', horizon));
+  const order = fixedOrder(described, demand, 'monitoring', exactly(1));
+  const needed = diskBytes ?? roundUpToPrintedBytes(leastDiskOf(described, 'monitoring', horizon));
   const each = { ...order.each, diskBytes: Math.max(order.each.diskBytes, needed) };
   return [{ ...order, each, because: 'disk-space' }];
 }

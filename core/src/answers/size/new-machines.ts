@@ -29,14 +29,10 @@ export interface NewMachine {
 export type Ordered = readonly Pick<Order, 'component' | 'add'>[];
 
 /** Returns the new machines of some orders. */
-export function newMachinesOf(
-  description: Description,
-  orders: Ordered,
-  addressing: Addressing,
-): NewMachine[] {
-  const { levels } = description;
-  const { cluster } = description.demand.subject;
-  const newMachine = machineMaker(description, addressing);
+export function newMachinesOf(described: Description, orders: Ordered, addressing: Addressing): NewMachine[] {
+  const { levels } = described;
+  const { cluster } = described.demand.subject;
+  const newMachine = machineMaker(described, addressing);
   return orders.flatMap(({ component, add }) => {
     const present = instancesOf(cluster, component);
     // Each entry of `add` asks for nodes in one location, modelled on the existing instance `like`.
@@ -65,11 +61,11 @@ export function newMachinesOf(
  * Returns a function that makes a machine with a process for each template, in the location that `labels` give. A
  * stand-in is both its address and its host label. An example address and its label count up from the nearest machine's.
  */
-export function machineMaker(description: Description, { usedAddresses, newAddresses }: Addressing) {
-  const { nodes, levels } = description;
+export function machineMaker(described: Description, { usedAddresses, newAddresses }: Addressing) {
+  const { nodes, levels } = described;
   const addresses = [
     ...nodes.map(({ machineName }) => machineName),
-    ...(description.demand.subject.plan?.hosts.keys() ?? []),
+    ...(described.demand.subject.plan?.hosts.keys() ?? []),
     ...usedAddresses,
   ];
   const names = nodes.flatMap(({ name, domains }) => [name, ...domains.values()]);
@@ -85,7 +81,7 @@ export function machineMaker(description: Description, { usedAddresses, newAddre
     labels: NewNodes['labels'],
   ): NewMachine => {
     const nearest = cached(nearestByLocation, JSON.stringify([component, labels]), () =>
-      nearestNode(description, component, labels),
+      nearestNode(described, component, labels),
     );
     const address = usesStandIns ? freeStandIn(component) : freeAddress(nearest?.machineName ?? '10.0.1.1');
     // If the nearest machine has a host label, the new machine needs one too.

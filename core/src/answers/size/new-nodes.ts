@@ -11,7 +11,7 @@ import { maxMachines } from './search';
 import { type Counts, sitesOf } from './sites';
 
 /** Returns the new nodes, grouped by their location and their other labels. Label keys keep the cluster's spelling. */
-export function newNodesOf(cluster: Description, counts: Counts, component: Component): NewNodes[] {
+export function newNodesOf(described: Description, counts: Counts, component: Component): NewNodes[] {
   return [...counts]
     .filter(([site]) => site.component === component)
     .flatMap(([site, count]) =>
@@ -20,7 +20,7 @@ export function newNodesOf(cluster: Description, counts: Counts, component: Comp
           (sameLabelProcesses): NewNodes => {
             // New machines are copies of `site.model`, the site's typical machine.
             const copiedNode = site.model.machines[0]?.[sameLabelProcesses[0].index];
-            const writtenKeys = [...cluster.levels, ...(copiedNode?.labels ?? []).map(({ key }) => key)];
+            const writtenKeys = [...described.levels, ...(copiedNode?.labels ?? []).map(({ key }) => key)];
             // Leave out the labels that say nothing about where to add a machine: `engine`, a machine's own host name
             // (`uniqueLabelValue`), and guessed values.
             const labels = [...group.location, ...sameLabelProcesses[0].labels]
@@ -44,10 +44,10 @@ export function newNodesOf(cluster: Description, counts: Counts, component: Comp
 }
 
 /** Returns at least `count` new nodes, for an order whose number does not come from a search. */
-export function extraNodes(cluster: Description, component: Component, count: number): NewNodes[] {
+export function extraNodes(described: Description, component: Component, count: number): NewNodes[] {
   if (count <= 0) return [];
-  const fleet = placedFleetOf(cluster);
+  const fleet = placedFleetOf(described);
   for (const { nodeDelta, counts } of machineSteps(fleet, sitesOf(fleet, component, true), 1, maxMachines))
-    if (nodeDelta >= Math.min(count, maxMachines)) return newNodesOf(cluster, counts, component);
+    if (nodeDelta >= Math.min(count, maxMachines)) return newNodesOf(described, counts, component);
   return [];
 }

@@ -59,12 +59,12 @@ export function outOfReach(
 }
 
 /** Returns the trouble if no number of some component's nodes is enough in `month`. */
-export function noCountTrouble(cluster: Description, month: number): Trouble | undefined {
-  const counter = countersOf(cluster, cluster.demand).find(
+export function noCountTrouble(described: Description, month: number): Trouble | undefined {
+  const counter = countersOf(described, described.demand).find(
     ({ smallest }) => !smallest({ month, end: 'mid' }).isAccepted,
   );
   if (counter === undefined) return undefined;
-  const reserve = counter.component === 'tikv' ? reserveShortageOf(cluster) : undefined;
+  const reserve = counter.component === 'tikv' ? reserveShortageOf(described) : undefined;
   return trouble(
     'failed',
     reserve?.headline ?? message(messages.noCount, { name: componentNames[counter.component] }),

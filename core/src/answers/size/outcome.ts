@@ -91,14 +91,14 @@ const messages = {
 
 /** Returns the verdict from the conditions of `sizeChecks`. Its headline is about the database before it is about monitoring. */
 export function sizeOutcome(
-  cluster: Description,
+  described: Description,
   checks: readonly Check[],
   needs: readonly Order[],
   horizon: number,
 ): Unrendered<AnswerOutcome> {
   const monitoring = checks.find(({ trouble }) => trouble?.isAboutMonitoring);
   const database = databaseOutcome(
-    cluster,
+    described,
     checks.filter((check) => check !== monitoring),
     needs,
     horizon,
@@ -114,18 +114,23 @@ export function sizeOutcome(
 }
 
 function databaseOutcome(
-  cluster: Description,
+  described: Description,
   checks: readonly Check[],
   needs: readonly Order[],
   horizon: number,
 ): Unrendered<AnswerOutcome> {
-  if (!listsOnlyStores(cluster.demand.subject)) return outcomeOf(cluster, checks, needs, horizon);
+  if (!listsOnlyStores(described.demand.subject)) return outcomeOf(described, checks, needs, horizon);
   // What is unknown about PD must not hide the verdict on the stores. It only keeps that verdict from being a tick.
   const ofStores = checks.filter(
     ({ what, trouble }) =>
       what !== 'pd' && !(what.startsWith('objectives.') && trouble?.status === 'unknown'),
   );
-  const outcome = withUnlikelyEstimate(outcomeOf(cluster, ofStores, needs, horizon), cluster, needs, horizon);
+  const outcome = withUnlikelyEstimate(
+    outcomeOf(described, ofStores, needs, horizon),
+    described,
+    needs,
+    horizon,
+  );
   if (outcome.status !== 'ok') return outcome;
   const headline = message(messages.onlyStores, { verdict: outcome.headline });
   return withCheck(outcome, {
@@ -135,20 +140,20 @@ function databaseOutcome(
 }
 
 function outcomeOf(
-  cluster: Description,
+  described: Description,
   checks: readonly Check[],
   needs: readonly Order[],
   horizon: number,
 ): Unrendered<AnswerOutcome> {
-  const months = monthsAhead(cluster, horizon);
+  const months = monthsAhead(described, horizon);
   const isInDoubt =
-    checks.every(({ trouble }) => trouble === undefined) && mayNeedMore(cluster, needs, horizon);
+    checks.every(({ trouble }) => trouble === undefined) && mayNeedMore(described, needs, horizon);
   const [enough, enoughToday] = isInDoubt
     ? [messages.probably, messages.probablyToday]
     : [messages.enough, messages.enoughToday];
   const enoughHeadline = months === undefined ? message(enoughToday) : message(enough, { months });
-  const outcome = withUnknownLoad(verdictOf(checks, [enoughHeadline]), cluster);
-  if (noCountTrouble(cluster, horizon) !== undefined) return { ...outcome, hasNoCount: true };
+  const outcome = withUnknownLoad(verdictOf(checks, [enoughHeadline]), described);
+  if (noCountTrouble(described, horizon) !== undefined) return { ...outcome, hasNoCount: true };
   // An unknown survival hides no order. The mark stays unknown, and the assumptions name what is not known.
   const order = needs.some(({ short }) => short)
     ? checks.find(({ what }) => what === 'nodes')?.trouble
@@ -170,7 +175,7 @@ function outcomeOf(
   const others = checks.filter((check) => !isLikely(check) && !isOpenByPlaces(check));
   const { status, headline, short = headline } = verdictOf(others, [enoughHeadline]);
   if (status === 'unknown') return { ...outcome, headline, short };
-  const isBySubnet = !cluster.hasUnnamedZones && checks.some(({ trouble }) => trouble?.likelyHolds);
+  const isBySubnet = !described.hasUnnamedZones && checks.some(({ trouble }) => trouble?.likelyHolds);
   const ifSo = isBySubnet
     ? ifBySubnet
     : (verdict: typeof headline) => message(messages.ifSpread, { verdict });
@@ -180,22 +185,22 @@ function outcomeOf(
 /** Rewords a tick that holds in fewer than half of the futures. These are slow to judge, and change no mark. */
 export function withUnlikelyEstimate(
   outcome: Unrendered<AnswerOutcome>,
-  cluster: Description,
+  described: Description,
   needs: readonly Order[],
   horizon: number,
 ): Unrendered<AnswerOutcome> {
-  const isInDoubt = outcome.status === 'ok' && mayNeedMore(cluster, needs, horizon);
-  const unlikely = isInDoubt ? unlikelyEstimateOf(cluster, horizon) : undefined;
+  const isInDoubt = outcome.status === 'ok' && mayNeedMore(described, needs, horizon);
+  const unlikely = isInDoubt ? unlikelyEstimateOf(described, horizon) : undefined;
   if (unlikely === undefined) return outcome;
   return { ...outcome, ...headlineOf('ok', message(messages.onlyIf, namesOf(unlikely))), isUnlikely: true };
 }
 
 /** Returns true if the high end of an estimate needs more nodes than there are. */
-function mayNeedMore(cluster: Description, needs: readonly Order[], month: number): boolean {
-  return countersOf(cluster, cluster.demand).some(
+function mayNeedMore(described: Description, needs: readonly Order[], month: number): boolean {
+  return countersOf(described, described.demand).some(
     ({ component, search }) =>
       needs.some((need) => need.component === component && need.because !== null) &&
-      !search.acceptsIn(cluster.demand, { month, end: 'high' })(search.today),
+      !search.acceptsIn(described.demand, { month, end: 'high' })(search.today),
   );
 }
 
@@ -204,7 +209,7 @@ function mayNeedMore(cluster: Description, needs: readonly Order[], month: numbe
  * are judged on the existing nodes. `losses` come from `sizeLossChecks`.
  */
 export function sizeChecks(
-  cluster: Description,
+  described: Description,
   {
     needs,
     uses,
@@ -220,22 +225,22 @@ export function sizeChecks(
 ): Check[] {
   // A guess is a resource usage that rests on an assumption. Its field `missing` names the kind of information that is
   // lacking.
-  const guesses = guessesOf(cluster);
+  const guesses = guessesOf(described);
   // An unknown disk is reported by the condition `disks` instead.
   const guess = guesses.find(({ resource, missing }) => resource !== 'disk-space' || missing !== 'hardware');
   const guessTrouble = () => {
     if (guess === undefined) return undefined;
-    const known = guess.missing === 'hardware' ? needsHeadlines(cluster, horizon, needs, guesses) : [];
+    const known = guess.missing === 'hardware' ? needsHeadlines(described, horizon, needs, guesses) : [];
     return trouble('unknown', ...(known.length > 0 ? known : [message(messages[guess.missing ?? 'places'])]));
   };
-  const { knowsData, knowsQueries, isAssumedEmpty } = cluster.demand.subject.workload;
+  const { knowsData, knowsQueries, isAssumedEmpty } = described.demand.subject.workload;
   return [
     {
       what: 'nodes',
       trouble:
-        nodesTrouble(cluster, needs, horizon, { steps: wholeSteps(needs), today }) ??
-        (isEnough(needs) === undefined ? holdsTrouble(cluster) : undefined) ??
-        (cluster.standings.servers === 'unknown'
+        nodesTrouble(described, needs, horizon, { steps: wholeSteps(needs), today }) ??
+        (isEnough(needs) === undefined ? holdsTrouble(described) : undefined) ??
+        (described.standings.servers === 'unknown'
           ? trouble('unknown', message(messages.noServers))
           : undefined),
       rests: [
@@ -261,32 +266,32 @@ export function sizeChecks(
       rests: guess === undefined ? [] : guesses.map(assumptionBehind),
     },
     memoryCheck(
-      cluster,
+      described,
       horizon,
       needs.some(({ short, because }) => short !== null && because === 'memory'),
       today,
     ),
     diskCheck(
-      cluster,
+      described,
       horizon,
       needs.flatMap(({ component, short }) => (short === null ? [] : component)),
     ),
     ...stateChecks(needs, today),
     ...losses,
-    ...objectives.map((objective) => objectiveCheck(cluster, objective)),
-    ...limitChecks(cluster, horizon, diskSpeedMonths(needs, horizon), today),
+    ...objectives.map((objective) => objectiveCheck(described, objective)),
+    ...limitChecks(described, horizon, diskSpeedMonths(needs, horizon), today),
   ];
 }
 
 /** Returns the trouble if nodes are missing, or if no number of them is enough. An option then names what helps. */
 export function nodesTrouble(
-  cluster: Description,
+  described: Description,
   needs: readonly Order[],
   horizon: number,
   wording: OrderWording,
 ): Trouble | undefined {
   const plain = { ...wording, namesCause: false };
-  const noCount = noCountTrouble(cluster, horizon);
+  const noCount = noCountTrouble(described, horizon);
   if (noCount !== undefined)
     return wording.option
       ? {
@@ -297,8 +302,8 @@ export function nodesTrouble(
           ),
         }
       : noCount;
-  const order = orderTrouble(cluster, needs, plain);
-  const question = order && ownDisksQuestion(cluster, needs, horizon);
+  const order = orderTrouble(described, needs, plain);
+  const question = order && ownDisksQuestion(described, needs, horizon);
   return question ? { ...order, headlines: [question.headline], reason: undefined } : order;
 }
 
@@ -342,7 +347,7 @@ export function monthsAhead({ demand }: Description, horizon: number): number | 
 }
 
 /** Returns the condition for one objective of the plan. */
-function objectiveCheck(cluster: Description, judgement: NamedObjectiveJudgement): Check {
+function objectiveCheck(described: Description, judgement: NamedObjectiveJudgement): Check {
   const { objective, status, missing = 'places', message: why, likelyHolds, unproved, caveat } = judgement;
   const what = `objectives.${objective}` as const;
   if (caveat) return { what, trouble: caveat };
@@ -357,10 +362,10 @@ function objectiveCheck(cluster: Description, judgement: NamedObjectiveJudgement
   const rests =
     objective === 'p99' || objective === 'restore'
       ? []
-      : [...quorumAssumptions(cluster), ...pdAssumptions(cluster)];
+      : [...quorumAssumptions(described), ...pdAssumptions(described)];
   if (status === 'met') return { what, rests };
   const planKeys = { hardware: 'hardware', workload: 'workload', measurement: 'observed' };
-  const missingFact = missing === 'places' ? locationAssumption(cluster) : { sources: [planKeys[missing]] };
+  const missingFact = missing === 'places' ? locationAssumption(described) : { sources: [planKeys[missing]] };
   const unknownTrouble =
     likelyHolds === undefined
       ? trouble('unknown', message(messages[missing]))

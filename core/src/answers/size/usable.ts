@@ -13,24 +13,24 @@ import type { End } from '../../model/sizing/intervals';
  * Returns the most logical data (one copy, before compression) that fills no store beyond the fraction `maxFill` of
  * its disk. Returns undefined if the disks or the disk space per byte are unknown.
  */
-export function usableBytes(cluster: Description, sheet: Sheet, maxFill: number): Interval | undefined {
+export function usableBytes(described: Description, sheet: Sheet, maxFill: number): Interval | undefined {
   // The ends are swapped: the more space a byte takes on disk, the fewer bytes fit.
   const [low, mid, high] = (['high', 'mid', 'low'] as const).map((end) =>
-    usableAt(cluster, sheet, maxFill, end),
+    usableAt(described, sheet, maxFill, end),
   );
   return low === undefined || mid === undefined || high === undefined ? undefined : { low, mid, high };
 }
 
 /** Returns the usable bytes for one end of the range of disk space per byte. */
-function usableAt(cluster: Description, sheet: Sheet, maxFill: number, end: End): number | undefined {
-  const { diskBytes } = cluster.demand.subject.shapes.tikv;
+function usableAt(described: Description, sheet: Sheet, maxFill: number, end: End): number | undefined {
+  const { diskBytes } = described.demand.subject.shapes.tikv;
   if (diskBytes === undefined) return undefined;
   const diskPerByte = sheet.value('disk_per_byte')?.[end];
   // Data that takes no space would fit without limit. That can only come from an impossible override or measurement.
   if (diskPerByte === undefined || diskPerByte <= 0) return undefined;
   // A store needs space for the fraction `room` of one full copy of the data. `pool` is the store's disk, and `foreign`
   // is the bytes that other clusters and processes use on that disk.
-  const stores = situationAllUp(placedFleetOf(cluster)).flatMap(({ group, shares }) =>
+  const stores = situationAllUp(placedFleetOf(described)).flatMap(({ group, shares }) =>
     shares.flatMap(({ component, index, room }) => {
       const pool = diskPoolOf(group, { index });
       const capacityBytes = pool?.capacity ?? diskBytes;
@@ -43,7 +43,7 @@ function usableAt(cluster: Description, sheet: Sheet, maxFill: number, end: End)
   const raftLogBytes = sheet.value('raft_log')?.[end] ?? 0;
   const maxBytesPerCopy = Math.min(...stores.map(({ free, room }) => (free - raftLogBytes) / room));
   // Of a measured size, only the share `growing` is data. The rest, such as TiKV's reserved file, stays as it is.
-  const { measured, replicas } = cluster.demand.subject;
+  const { measured, replicas } = described.demand.subject;
   const growing = measured.usedBytes === undefined ? 1 : partlyScaled(sheet, 'stored', 2) - 1;
   const fixedBytes = ((1 - growing) * (sheet.value('stored_copies')?.mid ?? 0)) / replicas;
   return Math.max(

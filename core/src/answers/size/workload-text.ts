@@ -72,11 +72,11 @@ export function workloadText(demand: Demand): Message {
 
 /** Says when today's nodes run short with 1.5 times the growth of the data. Undefined unless that is in an earlier month. */
 export function fasterGrowthText(
-  cluster: Description,
+  described: Description,
   daysLeft: number,
   today: string | undefined,
 ): Message | undefined {
-  const { demand } = cluster;
+  const { demand } = described;
   const { rates } = demand.forecast;
   const lastMonth = Math.floor(daysLeft / monthDays);
   if (rates.growth === undefined || lastMonth < 1) return undefined;
@@ -87,7 +87,7 @@ export function fasterGrowthText(
   });
   const faster = withoutGuessedDisks(withForecast(demand, forecast));
   const isShort = (month: number) =>
-    exceedsAnyLimit(placedFleetOf(cluster), faster, { month, end: 'mid' }, needsNodes);
+    exceedsAnyLimit(placedFleetOf(described), faster, { month, end: 'mid' }, needsNodes);
   const first = firstTimeOf(isShort, forecast, lastMonth);
   if (first === undefined) return undefined;
   return message(growsByBytes(demand.subject.plan) ? messages.fasterByAmount : messages.fasterByShare, {

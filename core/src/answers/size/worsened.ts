@@ -79,7 +79,7 @@ export function* worsening(earlier: Description, later: Description): Steps<Comp
   const comesWithRoom = ({ resource = 'disk-space' }: Fault) =>
     resource !== 'disk-space' && resource !== 'memory' && onlyAddsRoom(earlier, later);
   // Most changes end without a fault, so the earlier state is judged only if the later state has faults.
-  function* comparing(faultsOf: (cluster: Description) => Steps<Fault[]>): Steps<void> {
+  function* comparing(faultsOf: (described: Description) => Steps<Fault[]>): Steps<void> {
     const laterFaults = yield* faultsOf(later);
     const earlierFaults = laterFaults.length === 0 ? [] : yield* faultsOf(earlier);
     for (const fault of laterFaults) {
@@ -97,7 +97,7 @@ export function* worsening(earlier: Description, later: Description): Steps<Comp
     }
   }
   yield* comparing(allUpFaults);
-  const levelNames = new Set([later, earlier].flatMap((cluster) => judgedLevels(cluster).map(nameOf)));
+  const levelNames = new Set([later, earlier].flatMap((described) => judgedLevels(described).map(nameOf)));
   // A cluster that spreads to a second region loses nothing if the first one fails: that stopped it before, too.
   const isNewRegion = (one: FailureLevel) =>
     rankOf(one.level) === 0 &&
@@ -105,7 +105,7 @@ export function* worsening(earlier: Description, later: Description): Steps<Comp
     !judgedLevels(earlier).some(({ level }) => rankOf(level) === 0);
   for (const level of [...levelNames].reverse())
     if (levelsOf(later).some((one) => nameOf(one) === level && !isNewRegion(one)))
-      yield* comparing((cluster) => lossFaults(cluster, level));
+      yield* comparing((described) => lossFaults(described, level));
   yield* comparing(objectiveFaults);
   yield* comparing(sizeFaults);
   yield* comparing(laterObjectiveFaults);
@@ -114,13 +114,13 @@ export function* worsening(earlier: Description, later: Description): Steps<Comp
   return { worse, old };
 }
 
-function levelsOf(cluster: Description): readonly FailureLevel[] {
-  return modelsToJudge(cluster, 'sample')?.[0].levels ?? [];
+function levelsOf(described: Description): readonly FailureLevel[] {
+  return modelsToJudge(described, 'sample')?.[0].levels ?? [];
 }
 
-function requiredLevel(cluster: Description): FailureLevel | undefined {
-  const wanted = cluster.demand.subject.plan?.objectives.survive;
-  const levels = levelsOf(cluster);
+function requiredLevel(described: Description): FailureLevel | undefined {
+  const wanted = described.demand.subject.plan?.objectives.survive;
+  const levels = levelsOf(described);
   return wanted && wanted.unit !== 'nothing' ? levels[levelIndex(levels, wanted)] : undefined;
 }
 
@@ -128,9 +128,9 @@ function requiredLevel(cluster: Description): FailureLevel | undefined {
  * Returns all levels, including those coarser than the objective. If the cluster survives a loss today, it must still
  * do so after a change.
  */
-export function judgedLevels(cluster: Description): FailureLevel[] {
-  const required = requiredLevel(cluster);
-  return [...(required ? [required] : []), ...levelsFrom(levelsOf(cluster), undefined)];
+export function judgedLevels(described: Description): FailureLevel[] {
+  const required = requiredLevel(described);
+  return [...(required ? [required] : []), ...levelsFrom(levelsOf(described), undefined)];
 }
 
 /**
@@ -141,12 +141,12 @@ function nameOf({ level, isMachine }: FailureLevel): string {
   return isMachine ? 'machine' : levelWord(level).toLowerCase();
 }
 
-function* allUpFaults(cluster: Description): Steps<Fault[]> {
-  const models = modelsToJudge(cluster, 'sample');
+function* allUpFaults(described: Description): Steps<Fault[]> {
+  const models = modelsToJudge(described, 'sample');
   yield;
   if (models === undefined)
     return [faultOf('level', { status: 'unknown', headlines: [message(messages.noAnswer)] })];
-  return breachFaults(cluster, afterLoss(models, [])).map((fault) => ({
+  return breachFaults(described, afterLoss(models, [])).map((fault) => ({
     ...fault,
     isFatal: fault.status === 'failed',
     why: message(messages.allUp, { why: fault.why }),
@@ -154,23 +154,23 @@ function* allUpFaults(cluster: Description): Steps<Fault[]> {
 }
 
 /** Returns the faults caused by the losses of one level. A cluster without that level is judged on all its levels. */
-function* lossFaults(cluster: Description, name: string): Steps<Fault[]> {
-  const models = modelsToJudge(cluster, 'sample');
+function* lossFaults(described: Description, name: string): Steps<Fault[]> {
+  const models = modelsToJudge(described, 'sample');
   if (models === undefined) return [];
   const namedLevels = models[0].levels.filter((failureLevel) => nameOf(failureLevel) === name);
   const faults: Fault[] = [];
-  for (const failureLevel of namedLevels.length > 0 ? namedLevels : judgedLevels(cluster)) {
+  for (const failureLevel of namedLevels.length > 0 ? namedLevels : judgedLevels(described)) {
     const level = levelWord(failureLevel.level);
     for (const { domains, after } of yield* judgingLosses(models, failureLevel.domains)) {
-      faults.push(...likelyFaults(cluster, after, level));
-      for (const { why, guess, ...fault } of breachFaults(cluster, after)) {
+      faults.push(...likelyFaults(described, after, level));
+      for (const { why, guess, ...fault } of breachFaults(described, after)) {
         const domain = partName(domains[0].path, { withLevel: true });
         const template = fault.status === 'unknown' ? messages.unknownLoss : messages.loss;
         faults.push({
           ...fault,
           level,
-          isFatal: fault.status === 'failed' && failureLevel === requiredLevel(cluster),
-          why: withGuessNamed(cluster, guess, message(template, { level, domain, why })),
+          isFatal: fault.status === 'failed' && failureLevel === requiredLevel(described),
+          why: withGuessNamed(described, guess, message(template, { level, domain, why })),
         });
       }
     }
@@ -182,9 +182,9 @@ function* lossFaults(cluster: Description, name: string): Steps<Fault[]> {
  * Returns the conditions that a loss breaks only if each machine is in the zone of its subnet. They rest on a guess, so
  * they are never fatal.
  */
-function likelyFaults(cluster: Description, after: AfterLoss, level: string): Fault[] {
+function likelyFaults(described: Description, after: AfterLoss, level: string): Fault[] {
   const failuresIn = (state: AfterLoss) =>
-    breachesOf(cluster, state).filter(({ status }) => status === 'failed');
+    breachesOf(described, state).filter(({ status }) => status === 'failed');
   return (after.likely?.() ?? []).flatMap(({ after: guessed, paths: [path = ''] }) =>
     failuresIn(guessed)
       .filter(({ what }) => !failuresIn(after).some((certain) => certain.what === what))
@@ -203,25 +203,25 @@ function likelyFaults(cluster: Description, after: AfterLoss, level: string): Fa
 
 /** Returns the breaches as faults. `breachesOf` reports only the busiest resource, so each resource is also judged alone. */
 function breachFaults(
-  cluster: Description,
+  described: Description,
   after: AfterLoss,
 ): (Omit<Fault, 'isFatal'> & Pick<Breach, 'guess'>)[] {
   const { busy } = after.load;
   const perResource = busy
-    .filter(({ scope }) => cluster.nodes.some(({ role }) => role === scope))
+    .filter(({ scope }) => described.nodes.some(({ role }) => role === scope))
     .flatMap((one) =>
-      breachesOf(cluster, { ...after, load: { busy: [one], possiblyOverloadedRoles: [] } })
+      breachesOf(described, { ...after, load: { busy: [one], possiblyOverloadedRoles: [] } })
         .filter(({ cause }) => cause === 'busy' || cause === 'overload' || cause === 'guessed-load')
         .map((breach) => ({ ...breach, part: `${one.scope} ${one.resource}`, resource: one.resource })),
     );
-  const overall = breachesOf(cluster, after).map((breach) =>
+  const overall = breachesOf(described, after).map((breach) =>
     breach.what === 'load' ? { ...breach, resource: busy[0]?.resource } : breach,
   );
   return [...overall, ...perResource];
 }
 
-function* objectiveFaults(cluster: Description): Steps<Fault[]> {
-  const objectives = yield* judgingObjectives(cluster, 0);
+function* objectiveFaults(described: Description): Steps<Fault[]> {
+  const objectives = yield* judgingObjectives(described, 0);
   return objectives.flatMap(({ objective, status, shortfall, message: why, unproved }) => {
     if (status === 'met') return [];
     const what = `objectives.${objective}`;
@@ -238,44 +238,44 @@ function* objectiveFaults(cluster: Description): Steps<Fault[]> {
 }
 
 /** Returns the objectives that growth breaks within the horizon. There is time to act, so none is fatal. */
-function* laterObjectiveFaults(cluster: Description): Steps<Fault[]> {
-  if (!hasGrowth(cluster.demand)) return [];
-  const objectives = yield* judgingObjectives(cluster, plannedMonths(cluster), { depth: 'capacity' });
+function* laterObjectiveFaults(described: Description): Steps<Fault[]> {
+  if (!hasGrowth(described.demand)) return [];
+  const objectives = yield* judgingObjectives(described, plannedMonths(described), { depth: 'capacity' });
   return objectives.flatMap(({ objective, status, message: why }) =>
     status === 'missed' ? faultOf(`objectives.${objective}`, { status: 'warning', headlines: [why] }) : [],
   );
 }
 
 /** Returns the conditions of `size` that do not hold. Missing nodes and memory count for each component. */
-function* sizeFaults(cluster: Description): Steps<Fault[]> {
-  const proposed = proposedOrdersOf(cluster, plannedMonths(cluster));
+function* sizeFaults(described: Description): Steps<Fault[]> {
+  const proposed = proposedOrdersOf(described, plannedMonths(described));
   yield;
   // Trying an order of stores is slow, and can only raise its count. So it is tried here only if no store seems to lack.
   const lacksStores = proposed.some(({ component, short }) => component === 'tikv' && short !== null);
-  const needs = lacksStores ? proposed : yield* findingOrders(cluster, plannedMonths(cluster));
+  const needs = lacksStores ? proposed : yield* findingOrders(described, plannedMonths(described));
   const missingNodeFaults = needs.flatMap((need): Fault[] => {
     const { component, count, present, short } = need;
     if (short === null) return [];
-    const unmet = orderTrouble(cluster, [markedIfGuessed(cluster, need, plannedMonths(cluster))]);
+    const unmet = orderTrouble(described, [markedIfGuessed(described, need, plannedMonths(described))]);
     if (!unmet) return [];
     // Of two equal orders, the one that is due earlier is worse.
-    const amount = count.mid - present - short.month / (plannedMonths(cluster) + 1);
+    const amount = count.mid - present - short.month / (plannedMonths(described) + 1);
     // The sentence shows a range of node counts, which takes two more searches. Most faults are old and never shown.
     return [
       withFields(
         { ...faultOf('nodes', unmet), part: component, amount },
         lazyFields({
-          why: () => needSentence(ordersOf(cluster).find((order) => order.component === component) ?? need),
+          why: () => needSentence(ordersOf(described).find((order) => order.component === component) ?? need),
         }),
       ),
     ];
   });
-  const memoryFaults = memoryTroubles(cluster).map(([part, unmet]) => ({
+  const memoryFaults = memoryTroubles(described).map(([part, unmet]) => ({
     ...faultOf('memory', unmet),
     part,
     isFatal: unmet.status === 'failed',
   }));
-  const { checks, losses } = judgeOrders(cluster, needs, plannedMonths(cluster), []);
+  const { checks, losses } = judgeOrders(described, needs, plannedMonths(described), []);
   // Today's losses are compared level by level. Only their repair also depends on the horizon.
   const otherFaults = checks
     .filter((check) => check.what === 'repair' || (check.what !== 'nodes' && !losses.includes(check)))

@@ -13,12 +13,15 @@ const writesStop = tr(
 );
 
 /** Returns the sentence, or undefined if the disks are of unknown size, are full today, or are not full in sight. */
-export function writeStopText(cluster: Description, today: string | undefined): Message | undefined {
-  const { subject, sheet, forecast } = cluster.demand;
-  const { refusing } = diskLimitsOf(cluster, subject.shapes.tikv.diskBytes);
+export function writeStopText(described: Description, today: string | undefined): Message | undefined {
+  const { subject, sheet, forecast } = described.demand;
+  const { refusing } = diskLimitsOf(described, subject.shapes.tikv.diskBytes);
   if (componentsWithUnknownDisks(subject).includes('tikv') || !Number.isFinite(refusing)) return undefined;
   // The placeholder file takes space too.
   const maxFill = refusing - (sheet.value('placeholder_share')?.mid ?? 0);
-  const full = firstTimeOf((month) => isAnyDiskFullerThan(cluster, maxFill, { month, end: 'mid' }), forecast);
+  const full = firstTimeOf(
+    (month) => isAnyDiskFullerThan(described, maxFill, { month, end: 'mid' }),
+    forecast,
+  );
   return full?.month ? message(writesStop, { when: deadlineName(full.daysLeft, today) }) : undefined;
 }

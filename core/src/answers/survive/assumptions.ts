@@ -65,12 +65,12 @@ export function assumptionsOf(models: SurvivalModels): Message[] {
   const note: Note = (template, args) => assumptions.push(message(template, args));
   // Each data class has its own model. `main` is for the ordinary data, and `others` for data with special rules.
   const model = models.main;
-  const { cluster, byRole } = model;
-  if (cluster.missing.length > 0) note(messages.missing, { missing: cluster.missing.join(', ') });
-  if (cluster.dumps.length > 0) note(messages.fromDumps, { what: cluster.dumps.join(', ') });
-  else if (cluster.standings.replicas !== 'unknown')
-    note(cluster.ruleAssumptions.length === 0 ? messages.noDump : messages.noDumpButRules);
-  assumptions.push(...cluster.unknownFacts, ...cluster.commonAssumptions, ...cluster.ruleAssumptions);
+  const { described, byRole } = model;
+  if (described.missing.length > 0) note(messages.missing, { missing: described.missing.join(', ') });
+  if (described.dumps.length > 0) note(messages.fromDumps, { what: described.dumps.join(', ') });
+  else if (described.standings.replicas !== 'unknown')
+    note(described.ruleAssumptions.length === 0 ? messages.noDump : messages.noDumpButRules);
+  assumptions.push(...described.unknownFacts, ...described.commonAssumptions, ...described.ruleAssumptions);
   // A rule part stands for the copies that one placement rule asks for.
   const ruleParts = [model, ...models.others].flatMap((one) => one.ruleParts);
   const classNames = models.others.flatMap(({ dataClass }) => dataClass.names);
@@ -81,24 +81,24 @@ export function assumptionsOf(models: SurvivalModels): Message[] {
   noteLabels(model, note);
   noteLocations(model, note);
   if (byRole.pd.length === 0) note(messages.noPd);
-  if (cluster.demand.subject.isTikvAlone) note(assumptionTexts.tikvAlone);
+  if (described.demand.subject.isTikvAlone) note(assumptionTexts.tikvAlone);
   else note(byRole.tidb.length === 0 ? messages.noTidb : messages.balancer);
-  assumptions.push(...loadAssumptions(cluster));
+  assumptions.push(...loadAssumptions(described));
   // `refill` simulates whether the lost copies find room. It returns undefined if the data or the disks are unknown.
-  if (!canRefill(model.cluster)) note(messages.room);
-  const roles = ['tso', 'scheduling'].filter((role) => cluster.nodes.some((node) => node.role === role));
+  if (!canRefill(model.described)) note(messages.room);
+  const roles = ['tso', 'scheduling'].filter((role) => described.nodes.some((node) => node.role === role));
   if (roles.length > 0) note(messages.microservices, { roles: roles.join(', ') });
-  return [...assumptions, tooManyLinks(cluster) ?? []].flat();
+  return [...assumptions, tooManyLinks(described) ?? []].flat();
 }
 
 /** Notes the location labels that are ignored, missing or inconsistent. */
 function noteLabels(model: SurvivalModel, note: Note): void {
-  const { cluster, byRole, levels } = model;
-  const locationLabels = cluster.levels;
-  if (cluster.refusedIsolation !== undefined)
-    note(messages.isolationIgnored, { level: cluster.refusedIsolation });
+  const { described, byRole, levels } = model;
+  const locationLabels = described.levels;
+  if (described.refusedIsolation !== undefined)
+    note(messages.isolationIgnored, { level: described.refusedIsolation });
   const unlisted = unlistedLabels(locationLabels, byRole);
-  if (unlisted.length > 0 && cluster.standings.locationLabels !== 'unknown')
+  if (unlisted.length > 0 && described.standings.locationLabels !== 'unknown')
     note(messages.labelsIgnored, { labels: unlisted.join(', ') });
   // Only a Pod has no address.
   const pods = byRole.stores.filter(({ address }) => address === undefined);
@@ -108,7 +108,7 @@ function noteLabels(model: SurvivalModel, note: Note): void {
   if (model.labelsUnknown && unknownPodLabels.length > 0)
     note(messages.podsUnknown, { levels: unknownPodLabels.join(', '), level: unknownPodLabels[0] ?? '' });
   if (pods.some(({ kubernetesNode }) => kubernetesNode === undefined)) note(messages.pods);
-  for (const level of cluster.standings.storeLabels === 'unknown' ? [] : locationLabels) {
+  for (const level of described.standings.storeLabels === 'unknown' ? [] : locationLabels) {
     const unlabelledStores = byRole.stores.filter((node) => {
       return node.address !== undefined && domainOf(node, level) === undefined;
     });

@@ -20,11 +20,11 @@ type Effects = FailureTable & { readonly replicas: number };
  * cluster's failures cannot be computed. Yields every few milliseconds.
  */
 export function* judgingEffects(
-  cluster: Description,
+  described: Description,
   language: Language,
 ): Generator<void, Effects | undefined> {
-  if (whyNotComputable(survivalClasses(cluster)) !== undefined) return undefined;
-  const { main, others } = survivalModels(cluster);
+  if (whyNotComputable(survivalClasses(described)) !== undefined) return undefined;
+  const { main, others } = survivalModels(described);
   const levels = yield* judgingClass(main);
   const classes = [];
   for (const model of others)
@@ -41,7 +41,13 @@ function* judgingClass(model: SurvivalModel): Generator<void, LevelResult<Unrend
   const judge: Judge<Effect> = (failed, equivalentFailures) => {
     const { shares, range, service, overloaded } = damageOf(model, failed, equivalentFailures);
     const after = afterLoss([model], failed, equivalentFailures);
-    return { range, service, overloaded, ...shares, ...marksOf(model.cluster, after, breachesBeforeRepair) };
+    return {
+      range,
+      service,
+      overloaded,
+      ...shares,
+      ...marksOf(model.described, after, breachesBeforeRepair),
+    };
   };
   const options = { pairsOnlyMachines: true, ignoresRepair: true };
   const levels = [];

@@ -85,17 +85,17 @@ const maxShortNameLength = 10;
  * `harm` chooses the words, if not the worst that the loss does.
  */
 export function harmHeadlines(
-  cluster: Description,
+  described: Description,
   breach: Breach,
   after: AfterLoss,
   lossLevel: LossLevel,
   level: string,
   harm = harmOf(breach, after),
 ): Message[] {
-  const presentOverload = harm === 'overload' && overloadToday(cluster);
+  const presentOverload = harm === 'overload' && overloadToday(described);
   if (presentOverload) return [message(messages.overloaded, { scope: loadName(presentOverload) })];
   const overload = after.load.busy.find(isProvedOverload);
-  const paths = fatalPaths(cluster, breach, lossLevel);
+  const paths = fatalPaths(described, breach, lossLevel);
   const isNamed = paths.length > 0 && paths.length <= maxNamedDomains;
   const args = {
     level,
@@ -103,7 +103,7 @@ export function harmHeadlines(
     offline: printShare(mostOffline(after, lossLevel, isNamed ? paths : undefined)),
     ...(overload && { scope: loadName(overload) }),
   };
-  const wholes = basesOf(cluster, after);
+  const wholes = basesOf(described, after);
   // A lens has no room for the base of a share, so it leaves the share out.
   const shortOf = ({ short }: Template) =>
     harm === 'partial' && wholes.length > 1 ? messages.someOffline : short;
@@ -112,9 +112,9 @@ export function harmHeadlines(
   if (!isNamed) return worded(general[harm], shortOf(general[harm]));
   const key = lossLevel.level.level;
   // A label such as `zone` would mislead where its values are cities.
-  const isCity = isZoneLevel(key) && key === distanceLabelsOf(cluster.source.cluster).region;
+  const isCity = isZoneLevel(key) && key === distanceLabelsOf(described.source.cluster).region;
   const namesOf = (withLevel: boolean) =>
-    paths.map((path) => partName(path, { withLevel, among: cluster.nodes }));
+    paths.map((path) => partName(path, { withLevel, among: described.nodes }));
   const names = namesOf(false);
   const places = isCity ? names.map((name) => message(messages.city, { name })) : namesOf(true);
   const short = shortOf((names.join(' or ').length <= maxShortNameLength ? named : general)[harm]);
@@ -123,8 +123,8 @@ export function harmHeadlines(
 }
 
 /** Returns the words for the data that the shares of a loss are shares of, the most exact first. */
-function basesOf(cluster: Description, { quorums: { under = [] } }: AfterLoss): Message[] {
-  if (under.length === 0 && survivalClasses(cluster).length < 2) return [message(bases.all)];
+function basesOf(described: Description, { quorums: { under = [] } }: AfterLoss): Message[] {
+  if (under.length === 0 && survivalClasses(described).length < 2) return [message(bases.all)];
   const exact = message(under.length === 0 ? bases.usual : bases.named, { names: listOf(under) });
   return [exact, message(bases.unnamed)];
 }
@@ -163,12 +163,12 @@ function harmOf({ cause, amount }: Breach, { service, quorums }: AfterLoss): key
  * Returns the domains whose loss does the harm of `breach`. Returns none for machines, whose addresses are too long for
  * a headline, and none if every loss of the level fails, because a name would suggest that the others are safe.
  */
-function fatalPaths(cluster: Description, breach: Breach, { level, losses }: LossLevel): string[] {
-  if (level.isMachine || isMachineLevel(level.level) || level.level === 'store' || cluster.hasUnnamedZones)
+function fatalPaths(described: Description, breach: Breach, { level, losses }: LossLevel): string[] {
+  if (level.isMachine || isMachineLevel(level.level) || level.level === 'store' || described.hasUnnamedZones)
     return [];
   const judged = losses.map(({ domains, after }) => ({
     domains,
-    failures: breachesBeforeRepair(cluster, after).filter(({ status }) => status === 'failed'),
+    failures: breachesBeforeRepair(described, after).filter(({ status }) => status === 'failed'),
   }));
   if (judged.every(({ failures }) => failures.length > 0)) return [];
   return judged

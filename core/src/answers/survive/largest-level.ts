@@ -31,13 +31,13 @@ export function* findingLargestLevel(
   judged: readonly LossLevel[],
   tolerated: 'nothing' | 'warnings',
 ): Generator<void, FailureLevel | undefined> {
-  const [{ cluster, levels }] = models;
+  const [{ described, levels }] = models;
   const candidates = new Set([...levelsFrom(levels, undefined), ...judged.map(({ level }) => level)]);
   const harms = ({ status }: Breach) => tolerated === 'nothing' || status !== 'warning';
   let largest: FailureLevel | undefined;
   for (const level of levels.filter((one) => candidates.has(one)).reverse()) {
     const losses = yield* judgingLosses(models, level.domains);
-    if (losses.some(({ after }) => breachesBeforeRepair(cluster, after).some(harms))) break;
+    if (losses.some(({ after }) => breachesBeforeRepair(described, after).some(harms))) break;
     largest = level;
   }
   return largest;

@@ -9,13 +9,13 @@ const toResult = ({ what, status, cause, why }: Breach) => ({ what, status, caus
 
 /** Returns the breaches that `findBreaches` finds, worst first, and the likely one if zones are guessed. */
 export function marksOf(
-  cluster: Description,
+  described: Description,
   after: AfterLoss,
   findBreaches: typeof breachesOf,
 ): Pick<Effect, 'breaches' | 'likely'> {
-  const likely = after.likely && likelyOutcomeOf(cluster, [after]);
+  const likely = after.likely && likelyOutcomeOf(described, [after]);
   return {
-    breaches: findBreaches(cluster, after).sort(worstBreachFirst).map(toResult),
+    breaches: findBreaches(described, after).sort(worstBreachFirst).map(toResult),
     ...(likely && { likely: likely.breach ? [toResult(likely.breach)] : [] }),
   };
 }

@@ -196,11 +196,11 @@ function outageRank({ service }: Effect): number {
  * a result when the user selects one of them. Equivalent losses are judged once. Yields every few milliseconds.
  */
 export function* judgingSingleLosses(
-  { cluster, levels, byRole, equivalence }: SurvivalModel,
+  { described, levels, byRole, equivalence }: SurvivalModel,
   judge: Judge,
   regionCountKeyOf?: RegionCountKeyOf,
 ): Generator<void, Unrendered<LoneResult>[]> {
-  const domains = allSingleDomains(levels, byRole, cluster.nodes);
+  const domains = allSingleDomains(levels, byRole, described.nodes);
   const classes = new FailureClasses(true);
   for (const domain of domains) {
     const position = equivalence.positionOf(domain);

@@ -46,7 +46,7 @@ export function* mergingPairs(
   classes: readonly FailureClass[],
   reach: 'outage' | 'load' | 'repair',
 ): Generator<void, readonly FailureClass[]> {
-  if (!hasManySizes(model.cluster)) return classes;
+  if (!hasManySizes(model.described)) return classes;
   const pairs = classes.flatMap((failures): Pair | [] => {
     const parts = failures.example.map((domain) => sideOf(model, domain));
     return parts.length === 2 ? { failures, parts, bytes: sum(parts.map(({ bytes }) => bytes)) } : [];
@@ -80,9 +80,9 @@ export function* mergingPairs(
   return [...counts].map(([failures, count]) => ({ ...failures, count }));
 }
 
-const hasManySizes = remembered((cluster: Description) =>
+const hasManySizes = remembered((described: Description) =>
   isWorthBounding(
-    fleetWithOtherBytes(cluster)
+    fleetWithOtherBytes(described)
       .groups.map(({ processes }) => ({ bytes: tikvBytesOf(processes) }))
       .filter(({ bytes }) => bytes > 0),
   ),
@@ -134,9 +134,9 @@ function* groupingByOutage(
 
 /** Returns the group, the machine and the process of each node. */
 const processesByNode = remembered(
-  (cluster: Description) =>
+  (described: Description) =>
     new Map(
-      fleetWithOtherBytes(cluster).groups.flatMap((group) =>
+      fleetWithOtherBytes(described).groups.flatMap((group) =>
         group.machines.flatMap((machine) =>
           group.processes.map((one) => [machine[one.index], { group, machine, one }] as const),
         ),
@@ -145,9 +145,9 @@ const processesByNode = remembered(
 );
 
 const sideOf = rememberedPair((model: SurvivalModel, domain: FailureDomain): Side => {
-  const { cluster, byRole, equivalence } = model;
+  const { described, byRole, equivalence } = model;
   const nodes = memberRoles.flatMap((role) => domain[role].flatMap((index) => byRole[role][index] ?? []));
-  const processes = nodes.flatMap((node) => processesByNode(cluster).get(node) ?? []);
+  const processes = nodes.flatMap((node) => processesByNode(described).get(node) ?? []);
   const [machine, otherMachine] = groupBy(processes, (one) => one.machine).values();
   const lost = processes.map(({ one }) => one);
   const absent = nodesLost(model, []);
@@ -160,7 +160,7 @@ const sideOf = rememberedPair((model: SurvivalModel, domain: FailureDomain): Sid
     !domain.stores.some((store) => model.leaving.has(store)) &&
     !nodes.some((node) => absent.lost.has(node) || absent.perhaps.has(node)) &&
     // The loss of a disk that a dump shows to be too full also ends its warning.
-    !diskFills(cluster).some(
+    !diskFills(described).some(
       ({ node, state, standing }) => standing === 'measured' && state !== 'fine' && nodes.includes(node),
     );
   const bytes = tikvBytesOf(lost);
@@ -176,7 +176,7 @@ const sideOf = rememberedPair((model: SurvivalModel, domain: FailureDomain): Sid
       cached(
         kinds,
         lostStores,
-        () => `${lossKindOf(fleetWithOtherBytes(cluster), group, lost, lostStores)} ${unlocatedKey}`,
+        () => `${lossKindOf(fleetWithOtherBytes(described), group, lost, lostStores)} ${unlocatedKey}`,
       ),
     machine: nodes[0]?.machine,
     place: `${lost.map(({ labels }) => [...labels.values()])} ${isCut}`,

@@ -34,10 +34,11 @@ const messages = {
  * Returns at most one step. It asks for the missing locations on the coarsest level that lacks any. If no location is
  * missing and the cluster has no PD members, it asks for those.
  */
-export function locationSteps({ cluster, levels }: SurvivalModel): Unrendered<NextStep>[] {
-  if (cluster.isKubernetes)
-    return cluster.unknownLabels.length > 0 || cluster.demand.subject.cluster.unevenRoles?.includes('tikv')
-      ? [podStep(cluster)]
+export function locationSteps({ described, levels }: SurvivalModel): Unrendered<NextStep>[] {
+  if (described.isKubernetes)
+    return described.unknownLabels.length > 0 ||
+      described.demand.subject.cluster.unevenRoles?.includes('tikv')
+      ? [podStep(described)]
       : [];
   const steps = levels.flatMap(({ level, domains }) => {
     const unlocatedNodes = memberRoles.flatMap((role) => {
@@ -53,7 +54,7 @@ export function locationSteps({ cluster, levels }: SurvivalModel): Unrendered<Ne
       : { title: message(messages.hosts, args), commands: [], keys: ['hosts'] };
   });
   const lacksPd =
-    cluster.standings.memberStates !== 'unknown' && !cluster.nodes.some(({ role }) => role === 'pd');
+    described.standings.memberStates !== 'unknown' && !described.nodes.some(({ role }) => role === 'pd');
   return [...steps, ...(lacksPd ? [{ title: message(messages.pd), commands: [] }] : [])].slice(0, 1);
 }
 

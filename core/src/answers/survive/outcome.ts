@@ -76,8 +76,8 @@ export function* surviveOutcome(
   asked = safety?.level,
 ): Generator<void, Unrendered<AnswerOutcome>> {
   if (models === undefined) return unknownOutcome();
-  const [{ cluster, levels: allLevels }] = models;
-  const wanted = wantedLevelOf(cluster, asked);
+  const [{ described, levels: allLevels }] = models;
+  const wanted = wantedLevelOf(described, asked);
   const levels = yield* judgingLevels(models, levelsFrom(allLevels, wanted));
   yield* judgingRepairs(levels);
   const [coarsest] = levels;
@@ -86,12 +86,12 @@ export function* surviveOutcome(
   const repairWords = safety ? undefined : yield* wordingRepair(models, levels);
   // The losses of a level are judged if listed Nodes locate every store, even if PD's labels are unknown.
   const isUnjudged = (label: string) =>
-    nodesByRole(cluster.nodes).stores.some((store) => domainOf(store, label) === undefined);
-  const unknownLabel = wanted === undefined ? cluster.unknownLabels.find(isUnjudged) : undefined;
+    nodesByRole(described.nodes).stores.some((store) => domainOf(store, label) === undefined);
+  const unknownLabel = wanted === undefined ? described.unknownLabels.find(isUnjudged) : undefined;
   const hasLevelAboveMachines = levels.some(
     ({ level: failureLevel }) => !failureLevel.isMachine && failureLevel.level !== 'store',
   );
-  const checks = levelChecks(cluster, levels).map((check): Check => {
+  const checks = levelChecks(described, levels).map((check): Check => {
     const { what, trouble: lossTrouble, rests = [] } = check;
     // With `survive: none` the plan accepts the damage of a loss, so a failure becomes a warning. A trouble of
     // infinite weight exists even without a loss, and stays a failure.
@@ -107,14 +107,14 @@ export function* surviveOutcome(
           ? lossTrouble
           : cannotTell(unknownLabel),
       // The assumptions that the condition rests on.
-      rests: hasLevelAboveMachines ? rests : [...rests, locationAssumption(cluster)],
+      rests: hasLevelAboveMachines ? rests : [...rests, locationAssumption(described)],
     };
   });
-  const requiredLevelChecks = objectiveChecks(cluster, allLevels, wanted, safety);
+  const requiredLevelChecks = objectiveChecks(described, allLevels, wanted, safety);
   const allChecks = [...checks, ...requiredLevelChecks];
   const isTick = safety === undefined && allChecks.every((check) => check.trouble === undefined);
   const largest = isTick ? yield* findingLargestLevel(models, levels, 'nothing') : undefined;
-  const level = safety ? levelWord(safety.level) : lossName(cluster, largest ?? coarsest.level);
+  const level = safety ? levelWord(safety.level) : lossName(described, largest ?? coarsest.level);
   return verdictOf(allChecks, [message(messages.survives, { level })]);
 }
 
@@ -128,20 +128,20 @@ function* wordingRepair(
   models: Models,
   levels: readonly LossLevel[],
 ): Generator<void, Message[] | undefined> {
-  const [{ cluster, levels: allLevels }] = models;
+  const [{ described, levels: allLevels }] = models;
   const [worst] = levels
     .flatMap(({ level, losses }) =>
       losses.flatMap(({ after }) => {
         const { repair } = after;
-        const breach = repair && breachesOf(cluster, after).find(({ what }) => what === 'repair');
+        const breach = repair && breachesOf(described, after).find(({ what }) => what === 'repair');
         return repair && breach ? { level, repair, breach } : [];
       }),
     )
     .sort((a, b) => worstBreachFirst(a.breach, b.breach));
-  if (worst === undefined || overflowedZoneOf(cluster)) return undefined;
+  if (worst === undefined || overflowedZoneOf(described)) return undefined;
   const largest = yield* findingLargestLevel(models, levels, 'warnings');
   if (largest === undefined || allLevels.indexOf(largest) >= allLevels.indexOf(worst.level)) return undefined;
-  const names = { largest: lossName(cluster, largest), level: lossName(cluster, worst.level) };
+  const names = { largest: lossName(described, largest), level: lossName(described, worst.level) };
   return repairHeadlines(worst.repair, { ...names, why: worst.breach.why });
 }
 
@@ -149,12 +149,12 @@ function* wordingRepair(
  * Returns the conditions for the losses of these levels. The finest level that fails gives the headline, because its
  * losses are the most likely.
  */
-export function levelChecks(cluster: Description, levels: readonly LossLevel[]): Check[] {
+export function levelChecks(described: Description, levels: readonly LossLevel[]): Check[] {
   return lossChecks(
-    cluster,
+    described,
     levels.flatMap((lossLevel, depth) => {
       const { level: failureLevel, losses } = lossLevel;
-      const level = lossName(cluster, failureLevel);
+      const level = lossName(described, failureLevel);
       const survivesHeadlines = [message(messages.survives, { level }), message(messages.aDomain, { level })];
       return losses.map(({ after }) => ({
         after,
@@ -163,28 +163,28 @@ export function levelChecks(cluster: Description, levels: readonly LossLevel[]):
         weight: depth + 1,
         breaks: (breach: Breach) =>
           breach.status === 'unknown'
-            ? doubtHeadlines(cluster, breach, losses, after, level)
-            : (alreadyDownHeadlines(cluster, breach, level) ??
-              harmHeadlines(cluster, breach, after, lossLevel, level)),
+            ? doubtHeadlines(described, breach, losses, after, level)
+            : (alreadyDownHeadlines(described, breach, level) ??
+              harmHeadlines(described, breach, after, lossLevel, level)),
       }));
     }),
   );
 }
 
 /** Returns the word for one domain of a level. */
-export function lossName(cluster: Description, { level, ofPods }: FailureLevel): string {
+export function lossName(described: Description, { level, ofPods }: FailureLevel): string {
   if (!ofPods) return levelName(level);
-  return survivalWanted(cluster).unit === 'machine' && arePodsApart(cluster) ? 'Node' : 'Pod';
+  return survivalWanted(described).unit === 'machine' && arePodsApart(described) ? 'Node' : 'Pod';
 }
 
 /** Returns headlines such as “1 PD is down. One more would stop the cluster”, or undefined if they do not apply. */
 function alreadyDownHeadlines(
-  cluster: Description,
+  described: Description,
   { cause, amount }: Breach,
   level: string,
 ): Message[] | undefined {
   const role = cause === 'offline' ? 'tikv' : cause === 'no-majority' ? 'pd' : undefined;
-  const count = [...absentNodes(cluster).silent].filter((node) => node.role === role).length;
+  const count = [...absentNodes(described).silent].filter((node) => node.role === role).length;
   if (role === undefined || count === 0) return undefined;
   const down = message(count === 1 ? messages.isDown : messages.areDown, { count, role: roleName(role) });
   const harmText = message(amount < 1 ? messages.takeOffline : messages.stop, { share: printShare(amount) });
@@ -241,7 +241,7 @@ function cannotTell(level: string): Trouble {
  * survived or unknown, because the other conditions give the reasons.
  */
 function objectiveChecks(
-  cluster: Description,
+  described: Description,
   levels: readonly FailureLevel[],
   wanted: SurviveLevel | undefined,
   safety: Unrendered<Safety> | undefined,
@@ -251,12 +251,16 @@ function objectiveChecks(
   const failureLevel = levels[levelIndex(levels, wanted)];
   const hasLevel =
     failureLevel !== undefined &&
-    !(wanted.unit === 'machine' && failureLevel.ofPods && !arePodsApart(cluster));
+    !(wanted.unit === 'machine' && failureLevel.ofPods && !arePodsApart(described));
   const isUnknown = safety === undefined ? !hasLevel : safety.answer === 'unknown';
   const unknownTrouble = isUnknown ? { ...cannotTell(level), weight: hasLevel ? -1 : 1 } : undefined;
   const unsafeTrouble = safety?.answer === 'unsafe' && trouble('failed', message(messages.unsafe, { level }));
   const what = safety === undefined ? 'level' : 'require';
   return [
-    { what, trouble: unsafeTrouble || unknownTrouble, rests: isUnknown ? [locationAssumption(cluster)] : [] },
+    {
+      what,
+      trouble: unsafeTrouble || unknownTrouble,
+      rests: isUnknown ? [locationAssumption(described)] : [],
+    },
   ];
 }

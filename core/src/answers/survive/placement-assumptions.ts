@@ -53,20 +53,20 @@ const messages = {
  * (then `model.copysets` is set), a sample, or a formula.
  */
 export function placementAssumptions(model: SurvivalModel): Message[] {
-  const { cluster, ruleParts, copysets, down, byRole, levels, unmatchedRules } = model;
+  const { described, ruleParts, copysets, down, byRole, levels, unmatchedRules } = model;
   if (byRole.stores.length === 0) return [];
   const assumptions: Message[] = [];
   const note = (template: Template, args?: Arguments) => assumptions.push(message(template, args));
   for (const rule of unmatchedRules) note(messages.unmatchedRule, { rule: ruleWords(rule) });
-  const { regions } = cluster;
+  const { regions } = described;
   const sample = model.regionSample();
   if (copysets !== undefined && regions?.isWhole) {
     note(messages.counted, { count: regions.count });
     for (const { level, domains } of levels) {
       if (domains.length > maxCountedDomains) note(messages.manyDomains, { level, max: maxCountedDomains });
     }
-  } else if (cluster.fewCopies !== undefined) {
-    note(messages.fewCopies, { count: cluster.fewCopies.count });
+  } else if (described.fewCopies !== undefined) {
+    note(messages.fewCopies, { count: described.fewCopies.count });
   } else if (sample !== undefined) {
     // The margin of error is largest for a fraction of 0.5 and a single failure.
     note(messages.sample, { count: sample.count, spread: printShare(marginOfError(sample, 0.5, 1)) });
@@ -74,7 +74,7 @@ export function placementAssumptions(model: SurvivalModel): Message[] {
     if (sample.stuckShare > 0) note(messages.stuck, { share: printShare(sample.stuckShare) });
     if (model.sampleInput.disks === 'equal') note(messages.equalDisks);
     if (model.sampleInput.disks === 'assumed')
-      note(messages.fill, { fill: printShare(assumedFillOf(cluster)) });
+      note(messages.fill, { fill: printShare(assumedFillOf(described)) });
   } else {
     note(messages.byFormula);
     // A `RulePart` models the copies of one placement rule. `isEven` is false if PD has to choose among unequal failure

@@ -50,25 +50,25 @@ const linkChoice = { level: 'link', domains: [], isUnknown: false, isAboutLinks:
  * `takesLinks`, the level may be `link`.
  */
 export function safetyQuestion(
-  cluster: Description,
+  described: Description,
   { down = [], require: wantedLevel = 'machine' }: SafetyRequest,
   { takesLinks = false } = {},
 ): Result<SafetyQuestion> {
-  const failed = downDomains(cluster, down);
+  const failed = downDomains(described, down);
   if (!failed.ok) return failed;
-  const hasLinks = takesLinks && cluster.network.sites.all.length > 1;
+  const hasLinks = takesLinks && described.network.sites.all.length > 1;
   // A label of the name `link` comes first, and so keeps its meaning.
-  const choices = [...levelChoices(cluster), ...(hasLinks ? [linkChoice] : [])];
+  const choices = [...levelChoices(described), ...(hasLinks ? [linkChoice] : [])];
   // PD may know the zones of listed Nodes under another name, such as `az`.
   const isSynonym = ({ level }: { level: string }) =>
     isZoneLevel(level) &&
     wantedLevel.toLowerCase() === 'zone' &&
-    cluster.nodes.some(({ standardZone }) => standardZone);
+    described.nodes.some(({ standardZone }) => standardZone);
   const chosen =
     choices.find(({ level }) =>
       [level, levelWord(level)].some((name) => name.toLowerCase() === wantedLevel.toLowerCase()),
     ) ?? choices.find(isSynonym);
-  const tooMany = chosen === linkChoice ? tooManyLinks(cluster) : undefined;
+  const tooMany = chosen === linkChoice ? tooManyLinks(described) : undefined;
   if (tooMany !== undefined) return { ok: false, problem: tooMany };
   if (chosen !== undefined) return { ok: true, result: { ...chosen, down: failed.result } };
   if (takesLinks && wantedLevel.toLowerCase() === linkChoice.level) return refused(noLinks);
@@ -77,10 +77,10 @@ export function safetyQuestion(
 }
 
 /** Resolves the values of `--down`. */
-export function downDomains(cluster: Description, down: readonly string[]): Result<FailedDomain[]> {
+export function downDomains(described: Description, down: readonly string[]): Result<FailedDomain[]> {
   const failedDomains: FailedDomain[] = [];
   for (const expression of down) {
-    const resolved = resolveFailure(cluster, expression);
+    const resolved = resolveFailure(described, expression);
     if (!resolved.ok) return resolved;
     if (resolved.result.some(isBucket)) return { ok: false, problem: message(s3IsNoNode) };
     failedDomains.push(...resolved.result);
@@ -89,13 +89,13 @@ export function downDomains(cluster: Description, down: readonly string[]): Resu
 }
 
 /** Returns the levels that a request may name. If two have the same name, the first is used. */
-function levelChoices(cluster: Description): Omit<SafetyQuestion, 'down'>[] {
-  const byRole = nodesByRole(cluster.nodes);
-  const levels = failureLevels(cluster.levels, byRole);
+function levelChoices(described: Description): Omit<SafetyQuestion, 'down'>[] {
+  const byRole = nodesByRole(described.nodes);
+  const levels = failureLevels(described.levels, byRole);
   // `ofPods` means that no file says which Pods share a Kubernetes Node, so each Pod counts as a machine.
   const { domains: machines = [], ofPods = false } = levels.find(({ isMachine }) => isMachine) ?? {};
   const physical = physicalMachines(levels);
-  const mayShareNodes = ofPods && !arePodsApart(cluster);
+  const mayShareNodes = ofPods && !arePodsApart(described);
   return [
     ...levels.map(({ level, domains, isMachine }) => ({
       level,
@@ -106,7 +106,7 @@ function levelChoices(cluster: Description): Omit<SafetyQuestion, 'down'>[] {
       isUnknown: isMachine && mayShareNodes,
     })),
     // These names are accepted even if the cluster has no such failure level.
-    ...[...cluster.levels, 'host', 'machine'].map((level) =>
+    ...[...described.levels, 'host', 'machine'].map((level) =>
       isMachineLevel(level)
         ? { level, domains: physical, isUnknown: mayShareNodes }
         : { level, domains: [], isUnknown: true },

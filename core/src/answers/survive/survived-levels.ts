@@ -28,7 +28,7 @@ type Failure = Unrendered<FailureResult>;
  * survived. `answers` has the judged levels of each class of data that the sentences cover.
  */
 export function survivedLevelSentences(
-  { cluster, levels }: SurvivalModel,
+  { described, levels }: SurvivalModel,
   answers: readonly Pick<Unrendered<SurviveResult>, 'levels'>[],
 ): Message[] {
   const judged = levels.map((level, index) => {
@@ -49,7 +49,7 @@ export function survivedLevelSentences(
   ].map(([template, alike]) =>
     message(template, {
       levels: listOf(
-        alike.map(({ level }) => lossName(cluster, level)),
+        alike.map(({ level }) => lossName(described, level)),
         'or',
       ),
     }),

@@ -17,7 +17,7 @@ export interface Aftermath {
   /** The number of Regions in each state. */
   readonly census: Census;
   /** The cluster after the repair. */
-  readonly cluster: Description;
+  readonly described: Description;
   /** The fraction of Regions that now have several copies on one machine, and did not before. */
   readonly together: number;
   /** If the amount of data is unknown, the highest disk fill at which all copies find room. */
@@ -29,38 +29,38 @@ export interface Aftermath {
  * `failed` has PD's ids of the failed stores.
  */
 export function aftermathOf(
-  cluster: Description,
+  described: Description,
   layout: Layout,
   failed: ReadonlySet<number>,
   circumstances: Circumstances,
 ): Aftermath {
-  const first = repaired(cluster, layout, failed, circumstances);
+  const first = repaired(described, layout, failed, circumstances);
   if (!lacksRoom(first)) return first;
   // An assumed amount proves no lack of room. The Regions shrink here, so that the layout still stands for them.
-  for (const data of smallerAmounts({ ...cluster, data: { ...cluster.data, hasFixedRegions: true } })) {
-    const aftermath = repaired({ ...cluster, data }, layout, failed, circumstances);
+  for (const data of smallerAmounts({ ...described, data: { ...described.data, hasFixedRegions: true } })) {
+    const aftermath = repaired({ ...described, data }, layout, failed, circumstances);
     if (!lacksRoom(aftermath)) return aftermath;
   }
   return first;
 }
 
-function lacksRoom({ census, cluster }: Aftermath): boolean {
-  return census.counts.stuck > 0 && cluster.view.stores.some((store) => takesNoReplicas(cluster, store));
+function lacksRoom({ census, described }: Aftermath): boolean {
+  return census.counts.stuck > 0 && described.view.stores.some((store) => takesNoReplicas(described, store));
 }
 
 function repaired(
-  cluster: Description,
+  described: Description,
   layout: Layout,
   failed: ReadonlySet<number>,
   circumstances: Circumstances,
 ): Aftermath {
-  const failedStoreIndexes = [...cluster.stores.keys()].filter((index) =>
-    failed.has(cluster.stores[index]?.store.id ?? 0),
+  const failedStoreIndexes = [...described.stores.keys()].filter((index) =>
+    failed.has(described.stores[index]?.store.id ?? 0),
   );
   // `Refill` runs PD's repair, here for all data classes. `lacking` has the Regions that still miss a copy.
-  const { world, lacking, addedSameMachineShare } = new Refill(cluster, layout).after(
+  const { world, lacking, addedSameMachineShare } = new Refill(described, layout).after(
     failedStoreIndexes,
-    new Set(cluster.classes.keys()),
+    new Set(described.classes.keys()),
   );
   const lackingIds = new Set(lacking.map(({ id }) => id));
   const finalStates = function* (): Generator<RegionWithNeed, void, undefined> {
@@ -71,7 +71,7 @@ function repaired(
       // need has nothing to do with the failure.
       const isUnaffected =
         !lacksCopy &&
-        hasPeerOnLeavingStore(cluster, judgedRegion.region) &&
+        hasPeerOnLeavingStore(described, judgedRegion.region) &&
         world.liveCopiesOf(judgedRegion.region) === judgedRegion.region.peers.length;
       yield finalStateOf(
         isUnaffected ? { ...judgedRegion, need: { what: 'well' } } : judgedRegion,
@@ -80,13 +80,13 @@ function repaired(
       );
     }
   };
-  const before = new World(cluster, layout);
+  const before = new World(described, layout);
   const storeFiguresIn = (someWorld: World) =>
-    [...cluster.stores.keys()].map((storeIndex) => someWorld.figuresOf(storeIndex));
-  const maxSafeFill = highestSafeFill(cluster, storeFiguresIn(before), storeFiguresIn(world));
+    [...described.stores.keys()].map((storeIndex) => someWorld.figuresOf(storeIndex));
+  const maxSafeFill = highestSafeFill(described, storeFiguresIn(before), storeFiguresIn(world));
   return {
     census: censusOf(finalStates(), layout.weight),
-    cluster: { ...cluster, view: world.now },
+    described: { ...described, view: world.now },
     together: addedSameMachineShare,
     ...(maxSafeFill === undefined ? {} : { roomUpTo: maxSafeFill }),
   };

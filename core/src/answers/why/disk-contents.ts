@@ -16,18 +16,21 @@ export function isLackOfTikvSpace({ reason, stores, tiflash }: TroubleObstacle):
 }
 
 /** Returns the answer with the account. Large other files come before the steps that add space, and the rest after them. */
-export function withDiskContents(answer: Unrendered<WhyResult>, cluster: Description): Unrendered<WhyResult> {
+export function withDiskContents(
+  answer: Unrendered<WhyResult>,
+  described: Description,
+): Unrendered<WhyResult> {
   const { outcome, store, symptoms = [] } = answer;
-  const diskContents = diskContentsOf(cluster, plannedMonths(cluster), store?.address);
+  const diskContents = diskContentsOf(described, plannedMonths(described), store?.address);
   const isLarge = diskContents.otherFiles === 'large';
   const looks = diskContents.next;
   const others = answer.next.filter((step) => !looks.some((look) => isSameStep(look, step)));
   // The first step brings back a store that does not answer, which is more urgent than any files.
-  const at = [...absentNodes(cluster).silent].some(({ role }) => role === 'tikv') ? 1 : 0;
+  const at = [...absentNodes(described).silent].some(({ role }) => role === 'tikv') ? 1 : 0;
   const early = isLarge ? 1 : 0;
   // A symptom has a headline of its own.
   const givesHeadline = isLarge && symptoms.length === 0 && outcome.decidedBy === 'scheduling';
-  const shown = givesHeadline && outcome.status === 'warning' && shownDiskOf(cluster, store?.address);
+  const shown = givesHeadline && outcome.status === 'warning' && shownDiskOf(described, store?.address);
   return {
     ...answer,
     diskContents,

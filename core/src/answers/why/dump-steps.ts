@@ -25,12 +25,14 @@ const messages = {
  * Returns steps for paused schedulers and leaderless Regions. `leaderless` is one Region without a leader from the
  * dump, which the commands use as an example.
  */
-export function dumpSteps(cluster: Description, leaderless: Region | undefined): Unrendered<NextStep>[] {
-  const commandTarget = commandTargetOf(cluster, []);
-  const steps = cluster.schedulers.paused.map((type) => resumeStep(cluster, schedulerOf(type)?.name ?? type));
+export function dumpSteps(described: Description, leaderless: Region | undefined): Unrendered<NextStep>[] {
+  const commandTarget = commandTargetOf(described, []);
+  const steps = described.schedulers.paused.map((type) =>
+    resumeStep(described, schedulerOf(type)?.name ?? type),
+  );
   const isReachable = (id: number) => {
-    const store = cluster.storeById.get(id)?.store;
-    return store !== undefined && !isDisconnected(store, cluster.view.nowMs);
+    const store = described.storeById.get(id)?.store;
+    return store !== undefined && !isDisconnected(store, described.view.nowMs);
   };
   // The id is 0 if the user described the Region only by its stores. No command accepts that id, so skip such a Region.
   if (leaderless?.id && hasMajority(leaderless, isReachable)) {
@@ -41,7 +43,7 @@ export function dumpSteps(cluster: Description, leaderless: Region | undefined):
         [
           pdCommand(`region ${id}`),
           ...leaderless.peers.flatMap(({ storeId }) => {
-            const node = cluster.storeById.get(storeId)?.node;
+            const node = described.storeById.get(storeId)?.node;
             return node?.role === 'tikv' && isReachable(storeId)
               ? tikvCtlCommand(commandTarget, node.id, `raft region -r ${id}`)
               : [];
@@ -63,10 +65,10 @@ export function leaderlessOn({ regions }: Description, storeId: number): Region 
 }
 
 /** Returns the step that resumes a paused scheduler. */
-export function resumeStep(cluster: Description, name: string): Unrendered<NextStep> {
+export function resumeStep(described: Description, name: string): Unrendered<NextStep> {
   return {
     title: message(messages.resume, { name }),
     isVital: true,
-    ...commandsWithSetup([resumeScheduler(name)], commandTargetOf(cluster, [])),
+    ...commandsWithSetup([resumeScheduler(name)], commandTargetOf(described, [])),
   };
 }

@@ -31,7 +31,7 @@ const extraSilenceMs = 60_000;
 /** The cluster after the hypothetical failure of zero or more failure domains. */
 export class Hypothesis {
   /** The cluster with the failed stores down for longer than `max-store-down-time`, and with disk usage filled in. */
-  readonly cluster: Description;
+  readonly described: Description;
   readonly service: Service;
   readonly circumstances: Circumstances;
   /** The outage that already exists before the hypothetical failure. */
@@ -42,30 +42,28 @@ export class Hypothesis {
 
   constructor(
     /** The cluster as the files and dumps describe it. */
-    readonly described: Description,
+    readonly today: Description,
     readonly domains: readonly FailedDomain[],
   ) {
     const failedNodes = new Set(domains.flatMap(({ nodes }) => nodes));
-    const failed = described.stores.filter(({ node }) => failedNodes.has(node)).map(({ store }) => store.id);
-    const silent = described.stores.flatMap(({ node, store }) =>
-      absentNodes(described).silent.has(node) ? store.id : [],
+    const failed = today.stores.filter(({ node }) => failedNodes.has(node)).map(({ store }) => store.id);
+    const silent = today.stores.flatMap(({ node, store }) =>
+      absentNodes(today).silent.has(node) ? store.id : [],
     );
-    this.outage = outageNow(described);
+    this.outage = outageNow(today);
     this.silent = new Set([...failed, ...silent, ...(this.outage?.removed ?? [])]);
     // `deadMembers` returns the PD members that the files show as down.
     this.service =
-      domains.length + deadMembers(described.nodes).length === 0
-        ? fullService
-        : serviceWithout(described, domains);
+      domains.length + deadMembers(today.nodes).length === 0 ? fullService : serviceWithout(today, domains);
     this.circumstances = {
-      isHalted: described.view.config.schedule.haltScheduling,
+      isHalted: today.view.config.schedule.haltScheduling,
       isPdLost: this.service.pd === 'lost',
       lacksQuorums: (this.outage?.unavailable ?? 0) > 0,
       placed: () => this.layout.regions,
       hypotheticallyFailedIds: new Set(failed),
     };
-    this.cluster = withFailed(
-      needsUsageFromLayout(described) ? withUsageFromLayout(described, this.layout) : described,
+    this.described = withFailed(
+      needsUsageFromLayout(today) ? withUsageFromLayout(today, this.layout) : today,
       this.failedStoreIds,
     );
   }
@@ -78,8 +76,8 @@ export class Hypothesis {
   /** The same sampled Regions that the `survive` command uses, computed on first use. */
   get layout(): Layout {
     this.layoutCache ??= withRareOutage(
-      this.described,
-      toEnd(defaultLayout(this.described)),
+      this.today,
+      toEnd(defaultLayout(this.today)),
       this.failedStoreIds.size > 0 || this.outage ? this.silent : new Set(),
     );
     return this.layoutCache;
@@ -97,19 +95,19 @@ export class Hypothesis {
   regionAfterFailure(region: Region, down: ReadonlySet<number> = this.failedStoreIds): Region {
     const hasQuorum = hasMajority(region, (id) => !this.silent.has(id));
     return afterFailure(
-      withoutPeersOfUnknownRules(this.described, region),
+      withoutPeersOfUnknownRules(this.today, region),
       (id) => (hasQuorum ? down : this.silent).has(id),
       hasQuorum,
-      Math.round(this.described.view.config.schedule.maxStoreDownMs / 1000),
+      Math.round(this.today.view.config.schedule.maxStoreDownMs / 1000),
     );
   }
 }
 
 /** Returns the cluster with the stores in `failed` (PD's ids) down for longer than `max-store-down-time`. */
-function withFailed(cluster: Description, failed: ReadonlySet<number>): Description {
-  const { nowMs, config } = cluster.view;
+function withFailed(described: Description, failed: ReadonlySet<number>): Description {
+  const { nowMs, config } = described.view;
   const lastHeartbeatMs = nowMs - config.schedule.maxStoreDownMs - extraSilenceMs;
-  return withFigures(cluster, ({ store }) =>
+  return withFigures(described, ({ store }) =>
     failed.has(store.id) ? { lastHeartbeatMs, leaderCount: 0 } : {},
   );
 }
@@ -145,9 +143,9 @@ function needsUsageFromLayout({ dumps, data }: Description): boolean {
 }
 
 /** Returns the cluster with each store's disk usage taken from the layout. */
-function withUsageFromLayout(cluster: Description, layout: Layout): Description {
-  const world = new World(cluster, layout);
-  return withFigures(cluster, ({ store }, storeIndex) => {
+function withUsageFromLayout(described: Description, layout: Layout): Description {
+  const world = new World(described, layout);
+  return withFigures(described, ({ store }, storeIndex) => {
     const { leaders, peers } = world.figuresOf(storeIndex);
     // Take over the simulated store's figures, but not its rate limit.
     const { limit: _, ...simulatedStore } = world.now.stores[storeIndex] ?? store;
@@ -161,15 +159,15 @@ function withUsageFromLayout(cluster: Description, layout: Layout): Description 
  * contains none of them. One sampled Region is then moved onto the stores in `failed` (PD's ids). It still represents
  * the same number of real Regions.
  */
-function withRareOutage(cluster: Description, layout: Layout, failed: ReadonlySet<number>): Layout {
-  const silent = cluster.stores.filter(({ node, store }) => node.role === 'tikv' && failed.has(store.id));
+function withRareOutage(described: Description, layout: Layout, failed: ReadonlySet<number>): Layout {
+  const silent = described.stores.filter(({ node, store }) => node.role === 'tikv' && failed.has(store.id));
   if (silent.length < 2) return layout;
   const stores = silent.map(({ store }) => store);
   const ids = new Set(stores.map(({ id }) => id));
   const hasQuorum = (region: Region) => hasMajority(region, (id) => !ids.has(id));
   const hasNoCopy = (region: Region) => isLost(region, (id) => ids.has(id));
   const { unavailable, lost } = expectedOutage(
-    cluster,
+    described,
     silent.map(({ node }) => node),
   );
   let { regions } = layout;
@@ -179,7 +177,7 @@ function withRareOutage(cluster: Description, layout: Layout, failed: ReadonlySe
     [lost, hasNoCopy],
   ] as const) {
     if (share === 0 || regions.some(isHit)) continue;
-    const rare = rareRegion(cluster.view, regions.filter(hasQuorum), stores, isHit);
+    const rare = rareRegion(described.view, regions.filter(hasQuorum), stores, isHit);
     // Region ids count from 1.
     if (rare !== undefined) regions = regions.with(rare.id - 1, rare);
   }

@@ -242,10 +242,10 @@ export interface NodeGroup {
 type Entry = NodeNotUp & { readonly what: NodeStateName };
 
 /** Returns the nodes that the input shows as not Up, the worst first. With `only`, it returns that node alone. */
-export function nodesNotUp(cluster: Description, only?: string): NodeGroup[] {
-  const entries = entriesOf(cluster).filter(({ address }) => only === undefined || address === only);
+export function nodesNotUp(described: Description, only?: string): NodeGroup[] {
+  const entries = entriesOf(described).filter(({ address }) => only === undefined || address === only);
   const groups = groupBy(entries, ({ what, role, state }) => `${what} ${role} ${state}`);
-  const volumes = volumeKindsByPod(cluster.source.cluster);
+  const volumes = volumeKindsByPod(described.source.cluster);
   const bindingOf = ({ state, address }: Entry) =>
     state === 'Pending' ? boundVolumes[volumes.get(address) ?? 'none'] : undefined;
   const explained = new Set<Template>();
@@ -253,7 +253,7 @@ export function nodesNotUp(cluster: Description, only?: string): NodeGroup[] {
     const [{ what, role, state, address }] = group;
     const { headlines, meaning: usual, step } = states[what];
     const nodes = group.map(({ what: _, ...node }) => node);
-    const access = commandTargetOf(cluster, []);
+    const access = commandTargetOf(described, []);
     // Pods can be down with different words, and the headline counts them all.
     const count = entries.filter((entry) => entry.what === what && entry.role === role).length;
     const args = { count, role: role === undefined ? message(messages.store) : roleName(role) };
@@ -306,29 +306,29 @@ function nameWithCount({ address, regions }: NodeNotUp): Message | string {
     : message(messages.counted, { address, count: printNumber(regions) });
 }
 
-const entriesOf = remembered((cluster: Description): readonly Entry[] => {
-  const instances = new Map(cluster.source.cluster.instances.map((instance) => [instance.id, instance]));
+const entriesOf = remembered((described: Description): readonly Entry[] => {
+  const instances = new Map(described.source.cluster.instances.map((instance) => [instance.id, instance]));
   const order = Object.keys(states);
   return [
-    ...outOfService(cluster).flatMap((node) => memberEntry(cluster, node, instances.get(node.id)) ?? []),
-    ...outsiderEntries(cluster),
-    ...failoverEntries(cluster),
+    ...outOfService(described).flatMap((node) => memberEntry(described, node, instances.get(node.id)) ?? []),
+    ...outsiderEntries(described),
+    ...failoverEntries(described),
   ].sort((a, b) => order.indexOf(a.what) - order.indexOf(b.what));
 });
 
 /** Describes a node that is down or leaving. A PD member that only a dump lists has no `instance`. */
-function memberEntry(cluster: Description, node: Node, instance: Instance | undefined): Entry | undefined {
+function memberEntry(described: Description, node: Node, instance: Instance | undefined): Entry | undefined {
   const { id: address, role } = node;
-  const files = cluster.source.cluster;
+  const files = described.source.cluster;
   const shown = files.shown?.states.get(address);
-  const store = cluster.stores.find((one) => one.node === node);
+  const store = described.stores.find((one) => one.node === node);
   if (instance === undefined || store === undefined)
-    return { what: serverState(cluster, node), address, role, state: shown?.word ?? 'Down' };
+    return { what: serverState(described, node), address, role, state: shown?.word ?? 'Down' };
   if (isAssumedLeaving(files, instance)) return undefined;
   const { state } = store;
   const listed = files.running?.storeOf.get(instance);
   return {
-    what: storeState(state, isCountedEmpty(cluster, store), absentNodes(cluster).silent.has(node)),
+    what: storeState(state, isCountedEmpty(described, store), absentNodes(described).silent.has(node)),
     address,
     role,
     state: shown?.state === state ? shown.word : state,

@@ -86,7 +86,7 @@ interface Answered extends Pick<Unrendered<WhyResult>, 'overall' | 'store' | 're
  * loss (`lossChecks`).
  */
 export function whyOutcome(
-  { service, described: cluster, failedStoreIds, domains, outage }: Hypothesis,
+  { service, today: described, failedStoreIds, domains, outage }: Hypothesis,
   { isFree, isChoice, overall, store, region }: Answered,
   noQuorumShare: number,
   // A node that is not Up is news of the running cluster, even without a dump.
@@ -96,9 +96,9 @@ export function whyOutcome(
   const share = printShare(stuck / count);
   const troubleIf = (isTrue: boolean, status: Trouble['status'], template: Template) =>
     isTrue ? trouble(status, message(template, { share })) : undefined;
-  const afterLoss = domains.length === 0 ? undefined : afterNamedLoss(cluster, domains);
-  const failure = listOf([...new Set(domains.map(({ path }) => partName(path, { among: cluster.nodes })))]);
-  const withLevels = domains.map(({ path }) => partName(path, { among: cluster.nodes, withLevel: true }));
+  const afterLoss = domains.length === 0 ? undefined : afterNamedLoss(described, domains);
+  const failure = listOf([...new Set(domains.map(({ path }) => partName(path, { among: described.nodes })))]);
+  const withLevels = domains.map(({ path }) => partName(path, { among: described.nodes, withLevel: true }));
   const allStuckCopiesWait =
     afterLoss !== undefined &&
     stuck > 0 &&
@@ -109,7 +109,7 @@ export function whyOutcome(
   ];
   const lossConditions =
     afterLoss &&
-    lossChecks(cluster, [
+    lossChecks(described, [
       { after: afterLoss, survives: [message(messages.survives, { failure })], breaks: breachHeadlines },
     ]);
   // Regions that were generated in guessed zones, or without the real labels, prove nothing.
@@ -121,8 +121,8 @@ export function whyOutcome(
     return verdictOf(lossConditions ?? [], [message(messages.unknown)]);
   const pdLossTrouble = lossConditions?.find(({ what }) => what === 'pd')?.trouble;
   // `openIsolation` has entries if labels are missing, so that it is unknown whether `isolation-level` allows a repair.
-  const dependsOnUnknownLocations = service.pd === 'unknown' || cluster.openIsolation.length > 0;
-  const locationAssumptions = dependsOnUnknownLocations ? [locationAssumption(cluster)] : [];
+  const dependsOnUnknownLocations = service.pd === 'unknown' || described.openIsolation.length > 0;
+  const locationAssumptions = dependsOnUnknownLocations ? [locationAssumption(described)] : [];
   // Each condition has a name (`what`), a `trouble` if it does not hold, and the assumptions that it `rests` on.
   const pd: Check = {
     what: 'pd',
@@ -132,9 +132,9 @@ export function whyOutcome(
       // useful than a plain "cannot tell".
       (pdLossTrouble?.likelyHolds === undefined ? undefined : pdLossTrouble) ??
       troubleIf(service.pd === 'unknown', 'unknown', messages.unknown),
-    rests: [...locationAssumptions, ...pdAssumptions(cluster)],
+    rests: [...locationAssumptions, ...pdAssumptions(described)],
   };
-  const isUnseen = domains.length === 0 && cluster.dumps.length === 0;
+  const isUnseen = domains.length === 0 && described.dumps.length === 0;
   const [free, hindered] = answers[region ? 'region' : store ? 'store' : 'cluster'];
   const blocked = troubleIf(
     !isFree && !allStuckCopiesWait,
@@ -145,37 +145,37 @@ export function whyOutcome(
     what: 'scheduling',
     trouble:
       troubleIf(noQuorumShare > 0 && !isFree, 'failed', messages.noQuorum) ??
-      (afterLoss ? undefined : refusalTrouble(cluster)) ??
+      (afterLoss ? undefined : refusalTrouble(described)) ??
       troubleIf(overall?.blockedBy[0]?.reason === 'not-reported', 'warning', messages.unreported) ??
-      troubleIf(cluster.openIsolation.length > 0, 'unknown', messages.unknown) ??
-      (blocked && { ...blocked, guess: guessedFullDisks(cluster) }) ??
-      troubleIf(store !== undefined && dependsOnUnknownRules(cluster, store), 'unknown', messages.rules) ??
-      troubleIf(cluster.refusedRules.length > 0, 'warning', messages.rulesRefused) ??
+      troubleIf(described.openIsolation.length > 0, 'unknown', messages.unknown) ??
+      (blocked && { ...blocked, guess: guessedFullDisks(described) }) ??
+      troubleIf(store !== undefined && dependsOnUnknownRules(described, store), 'unknown', messages.rules) ??
+      troubleIf(described.refusedRules.length > 0, 'warning', messages.rulesRefused) ??
       (store?.share?.isEmpty
         ? trouble('warning', message(messages.empty, { store: store.address }))
         : undefined) ??
       troubleIf(
         isUnseen && !hasNodeNotUp,
         'unknown',
-        cluster.source.cluster.running?.state.singleStores ? messages.oneStore : messages.unseen,
+        described.source.cluster.running?.state.singleStores ? messages.oneStore : messages.unseen,
       ),
     rests: [
       ...locationAssumptions,
-      ...quorumAssumptions(cluster),
+      ...quorumAssumptions(described),
       ...(isUnseen ? [{ sources: ['--state'] }] : []),
     ],
   };
   // The conditions of the loss judge a fill that the plan states, unless the plan keeps no room for a repair.
-  const { subject } = cluster.demand;
+  const { subject } = described.demand;
   const isFillJudged = keepsRepairRoom(subject.plan) && statedFillOf(subject) !== undefined;
   const room: Check = {
     what: 'room',
     trouble: troubleIf(
-      failedStoreIds.size > 0 && !allStuckCopiesWait && !knowsFill({ cluster }) && !isFillJudged,
+      failedStoreIds.size > 0 && !allStuckCopiesWait && !knowsFill({ described }) && !isFillJudged,
       'unknown',
       messages.room,
     ),
-    rests: roomAssumptions(cluster),
+    rests: roomAssumptions(described),
   };
   const otherConditions = lossConditions?.filter(({ what }) => what !== 'pd') ?? [
     { what: 'repair', rests: room.rests ?? [] },

@@ -30,7 +30,7 @@ export function answerOverall(
   // Sampled Regions are numbered from 1, so their ids must be mapped back to those of the dump.
   const isSampled = afterRepair !== undefined || origin === 'made';
   const census = isSampled ? withDumpedExampleIds(hypothesis, rawCensus) : rawCensus;
-  const censusExplainer = afterRepair === undefined ? explainer : new Explainer(afterRepair.cluster);
+  const censusExplainer = afterRepair === undefined ? explainer : new Explainer(afterRepair.described);
   const { why, ...verdict } = whyOverall({
     explainer,
     censusExplainer,
@@ -48,7 +48,7 @@ export function answerOverall(
 }
 
 /** Returns the origin of the Regions. For a failure, a partial dump is not representative, so Regions are generated. */
-function originOf({ described: { regions }, domains }: Hypothesis): RegionSource {
+function originOf({ today: { regions }, domains }: Hypothesis): RegionSource {
   if (regions?.isWhole === true) return 'whole';
   return regions === undefined || domains.length > 0 ? 'made' : 'listed';
 }
@@ -61,7 +61,7 @@ function aftermathIfRepaired(hypothesis: Hypothesis): Aftermath | undefined {
   const { isHalted, isPdLost } = hypothesis.circumstances;
   if (hypothesis.failedStoreIds.size === 0 || isHalted || isPdLost === true) return undefined;
   return aftermathOf(
-    hypothesis.described,
+    hypothesis.today,
     hypothesis.layout,
     hypothesis.failedStoreIds,
     hypothesis.circumstances,
@@ -69,11 +69,11 @@ function aftermathIfRepaired(hypothesis: Hypothesis): Aftermath | undefined {
 }
 
 function censusNow(hypothesis: Hypothesis, origin: RegionSource, index: RegionIndex | undefined): Census {
-  const { cluster, circumstances } = hypothesis;
+  const { described, circumstances } = hypothesis;
   const weight = origin === 'made' ? hypothesis.layout.weight : 1;
   // The index already has the dump's Regions, which are slow to read again.
   const regions = index && origin !== 'made' ? index.regions : regionsNow(hypothesis, origin);
-  return censusOf(regionsWithNeeds(cluster.view, regions, circumstances), weight);
+  return censusOf(regionsWithNeeds(described.view, regions, circumstances), weight);
 }
 
 /**
@@ -109,7 +109,7 @@ function withOutageShare(
 
 /** Yields the Regions as they are after the failure, before PD has repaired any. */
 function* regionsNow(hypothesis: Hypothesis, origin: RegionSource): Generator<Region, void, undefined> {
-  const { described, failedStoreIds } = hypothesis;
+  const { today: described, failedStoreIds } = hypothesis;
   if (origin !== 'made') {
     for (const region of described.regions?.all() ?? []) yield hypothesis.regionAfterFailure(region);
     return;
@@ -128,7 +128,7 @@ function* regionsNow(hypothesis: Hypothesis, origin: RegionSource): Generator<Re
  * Returns the generated Regions. They follow the counts only of a whole list of stores. So a Region on a single store
  * that PD has emptied is replaced by one that lies elsewhere.
  */
-function sampledRegions({ described, layout: { regions } }: Hypothesis): readonly Region[] {
+function sampledRegions({ today: described, layout: { regions } }: Hypothesis): readonly Region[] {
   if (described.dumps.includes('store')) return regions;
   const emptied = described.stores.flatMap((one) => (isCountedEmpty(described, one) ? one.store.id : []));
   if (emptied.length === 0) return regions;
@@ -140,7 +140,7 @@ function sampledRegions({ described, layout: { regions } }: Hypothesis): readonl
  * Returns the census with the dump's Region ids in its examples. The sample takes evenly spaced Regions of the dump, so
  * the id of a sampled Region gives its position in the dump. A Region that is not from the dump gets the id 0.
  */
-function withDumpedExampleIds({ described: { regions }, layout }: Hypothesis, census: Census): Census {
+function withDumpedExampleIds({ today: { regions }, layout }: Hypothesis, census: Census): Census {
   const idOf = ({ id, startKey }: Region): number => {
     if (regions === undefined || !layout.isDumped) return 0;
     const dumpedRegion = regions.at(Math.floor(((id - 0.5) * regions.count) / layout.regions.length));

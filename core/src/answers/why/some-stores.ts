@@ -33,19 +33,19 @@ const messages = {
 
 /** Returns the states of the listed stores, or of `store` alone. Refuses a question about a Region or a failure. */
 export function whyOfSomeStores(
-  cluster: Description,
+  described: Description,
   { store, region, fail }: Readonly<Partial<Record<'store' | 'region' | 'fail', string>>>,
 ): Result<Unrendered<WhyResult>> {
   if (region !== undefined || fail !== undefined) return refused(messages.needsAll);
-  const asked = store === undefined ? undefined : findStore(cluster, store);
+  const asked = store === undefined ? undefined : findStore(described, store);
   if (asked?.ok === false) return asked;
-  const notUp = nodesNotUp(cluster, asked?.result.node.id);
-  const explainer = new Explainer(cluster);
-  const listed = cluster.source.cluster.running?.state.singleStores ?? [];
+  const notUp = nodesNotUp(described, asked?.result.node.id);
+  const explainer = new Explainer(described);
+  const listed = described.source.cluster.running?.state.singleStores ?? [];
   const upIds = new Set(listed.flatMap(({ id, state }) => (state === 'Up' ? id : [])));
-  const upSentences = (asked ? [asked.result] : cluster.stores).flatMap(({ node, store: one }) => {
+  const upSentences = (asked ? [asked.result] : described.stores).flatMap(({ node, store: one }) => {
     if (!upIds.has(one.id)) return [];
-    const [refusal] = explainStore(cluster.view, one).takesRegions;
+    const [refusal] = explainStore(described.view, one).takesRegions;
     return refusal
       ? message(messages.refuses, { store: node.id, why: explainer.refusal(refusal).sentence })
       : message(messages.up, { store: node.id });
@@ -55,8 +55,8 @@ export function whyOfSomeStores(
     {
       schema: 'regionwise/why/1',
       outcome: verdictOf([{ what: 'scheduling', trouble: gap, rests: [{ sources: ['pd-ctl store'] }] }], []),
-      cluster: cluster.name,
-      path: cluster.path,
+      cluster: described.name,
+      path: described.path,
       question: message(messages.question),
       failed: [],
       ...verdictFields({
@@ -73,7 +73,7 @@ export function whyOfSomeStores(
   );
   const listAll = {
     title: message(messages.listAll),
-    ...commandsWithSetup([pdCommand('store')], commandTargetOf(cluster, [])),
+    ...commandsWithSetup([pdCommand('store')], commandTargetOf(described, [])),
   };
   return { ok: true, result: { ...answer, next: withoutRepeatedSetup([...answer.next, listAll]) } };
 }

@@ -38,7 +38,7 @@ export function storeShareOf(
   const leaders = groupBy(layout.regions, ({ leader }) => leader?.storeId);
   // PD's score ignores the space of a tiny disk, but TiKV cannot store what PD sends.
   const holdsRegion =
-    store.capacityBytes === 0 || store.capacityBytes >= evidence.cluster.demand.subject.regionBytes;
+    store.capacityBytes === 0 || store.capacityBytes >= evidence.described.demand.subject.regionBytes;
   const settled = holdsRegion ? shareBy(({ id }) => peers.get(id)?.length ?? 0) : 0;
   const shares = {
     copies: isMeasured ? shareBy(({ regionCount }) => regionCount) : settled,

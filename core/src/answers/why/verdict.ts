@@ -57,7 +57,7 @@ export function verdictAfter(hypothesis: Hypothesis, outcome: RepairOutcome): Di
   const [noQuorum, missingCopies] = [pointsFor(true), pointsFor(false)];
   // If TiFlash's S3 bucket fails, describe the effects of that outage.
   const bucketSentences = hypothesis.domains.some(isBucket)
-    ? s3OutageMessages(backlogOf(hypothesis.described))
+    ? s3OutageMessages(backlogOf(hypothesis.today))
     : [];
   const points = [
     ...noQuorum,
@@ -76,7 +76,7 @@ export function verdictAfter(hypothesis: Hypothesis, outcome: RepairOutcome): Di
  * out.
  */
 export function withPdMajorityChecked(
-  { service, domains, described }: Hypothesis,
+  { service, domains, today: described }: Hypothesis,
   verdict: Diagnosis,
 ): Diagnosis {
   if (service.pd === 'quorum') return verdict;
@@ -95,7 +95,7 @@ export function withPdMajorityChecked(
 
 /** Returns the sentences on what PD has repaired, and the caveats. */
 function repairPoints(
-  { described, domains, failedStoreIds }: Hypothesis,
+  { today: described, domains, failedStoreIds }: Hypothesis,
   { counts, together, roomUpTo }: RepairOutcome,
   areCopiesMissing: boolean,
 ): Point[] {

@@ -121,7 +121,7 @@ class Question {
     private readonly request: WhyRequest,
   ) {
     this.hypothesis = new Hypothesis(withAssumedData(described), domains);
-    this.explainer = new Explainer(this.hypothesis.cluster);
+    this.explainer = new Explainer(this.hypothesis.described);
     this.assumptions = [...described.assumptions];
   }
 
@@ -136,8 +136,8 @@ class Question {
   }
 
   private ofStore(name: string): Result<Unrendered<WhyResult>> {
-    const { cluster, circumstances } = this.hypothesis;
-    const storeLookup = findStore(cluster, name);
+    const { described, circumstances } = this.hypothesis;
+    const storeLookup = findStore(described, name);
     if (!storeLookup.ok) {
       // PD does nothing with a store that has left or never joined, and the answer for the cluster says so.
       const notUp = nodesNotUp(this.described).flatMap(({ result }) => result.nodes);
@@ -166,7 +166,7 @@ class Question {
         missingCopyShare: leavingFacts?.missingCopyShare ?? 0,
         obstacles: [
           ...(leavingFacts?.obstacles ?? []),
-          ...obstacles.flatMap((obstacle) => obstaclesOfWhyObstacle(cluster, obstacle)),
+          ...obstacles.flatMap((obstacle) => obstaclesOfWhyObstacle(described, obstacle)),
         ],
         about: new Set([why.id]),
         leaderless: index === undefined ? undefined : leaderlessOn(this.described, why.id),
@@ -175,10 +175,10 @@ class Question {
   }
 
   private ofRegion(text: string, storeName: string | undefined): Result<Unrendered<WhyResult>> {
-    const { cluster, circumstances } = this.hypothesis;
-    const regionLookup = findRegion(cluster, text);
+    const { described, circumstances } = this.hypothesis;
+    const regionLookup = findRegion(described, text);
     if (!regionLookup.ok) return regionLookup;
-    const store = storeName === undefined ? undefined : findStore(cluster, storeName);
+    const store = storeName === undefined ? undefined : findStore(described, storeName);
     if (store !== undefined && !store.ok) return store;
     const region = this.hypothesis.regionAfterFailure(regionLookup.result);
     const storeId = store?.result.store.id;
@@ -194,12 +194,12 @@ class Question {
   private overall(): Result<Unrendered<WhyResult>> {
     const { why, census, ...verdict } = this.overallAnswer();
     const facts = this.adviceFactsOf(census);
-    const { domains, cluster } = this.hypothesis;
+    const { domains, described } = this.hypothesis;
     // After a failure, only the obstacles that block the lost copies matter.
     const generalObstacles =
       domains.length > 0
         ? []
-        : why.obstacles.flatMap((obstacle) => obstaclesOfWhyObstacle(cluster, obstacle));
+        : why.obstacles.flatMap((obstacle) => obstaclesOfWhyObstacle(described, obstacle));
     return this.result(
       message(messages.overall),
       verdict,
@@ -255,7 +255,7 @@ class Question {
         const hasAbsentStore = this.described.stores.some(({ state }) => state !== 'Up');
         const facts = hasAbsentStore ? this.adviceFactsOf(this.overallAnswer().census) : healthy;
         return nextStepsFrom({
-          cluster: this.described,
+          described: this.described,
           domains: [],
           service,
           ...facts,
@@ -273,7 +273,7 @@ class Question {
     facts: AdviceFacts,
   ): Result<Unrendered<WhyResult>> {
     const { domains, service, usesGeneratedRegions } = this.hypothesis;
-    const reached = { cluster: this.described, domains, service, ...facts };
+    const reached = { described: this.described, domains, service, ...facts };
     const assumptions = [
       ...this.assumptions,
       ...(usesGeneratedRegions ? [message(messages.generatedRegions)] : []),

@@ -31,17 +31,17 @@ function fatalNames({ level, domains = [] }: Loss): string[] {
 }
 
 /** Adds the cause to a loss that only one domain makes fatal, if that domain has a majority of the replicas or of PD. */
-export function withCause(loss: Loss, cluster: Description, language: Language): Loss {
+export function withCause(loss: Loss, described: Description, language: Language): Loss {
   const [name, other] = fatalNames(loss);
   if (name === undefined || other !== undefined) return loss;
-  const key = levelNamed(cluster.levels, loss.level) ?? loss.level;
+  const key = levelNamed(described.levels, loss.level) ?? loss.level;
   const isOutside = (node: Node | undefined) => !node || domainOf(node, key) !== name;
-  const { ruleParts, byRole, replicas } = survivalModels(cluster).main;
+  const { ruleParts, byRole, replicas } = survivalModels(described).main;
   // A store takes one replica of a Region, so the domain has all that the stores outside it cannot take.
   const inside = ruleParts.map(({ votes, placed, members }) =>
     votes ? Math.max(0, placed - [...members].filter((index) => isOutside(byRole.stores[index])).length) : 0,
   );
-  const pd = cluster.nodes.filter(({ role }) => role === 'pd');
+  const pd = described.nodes.filter(({ role }) => role === 'pd');
   const shares = (
     [
       [messages.replicas, sum(inside), replicas],

@@ -61,23 +61,23 @@ export function leaderAdviceOf(
   const origins = originsAfter(best);
   const expected = meanWaitsOf(best.network, origins);
   if (!isWorthIt(writeMs, expected.writeMs)) return undefined;
-  const cluster = describeCluster(opened.cluster, opened.plan);
+  const described = describeCluster(opened.cluster, opened.plan);
   const { name } = best.site;
   const args = { place: name, write: printWait(expected.writeMs) };
   if (
     network.leaders.every(({ site }) => site === best.site) &&
     ['known', 'preferred'].includes(network.pdLeader.standing)
   )
-    return pdLeaderAdvice(cluster, best);
+    return pdLeaderAdvice(described, best);
   const trial = tried(opened, best.place, name);
   if (trial === undefined) {
     const sentence = message(moves(network, origins) ? messages.ifBeside : messages.leaders, args);
-    const price = [...overloadPrice(cluster, origins, name), leadingStoresMessage(best.network, name)];
+    const price = [...overloadPrice(described, origins, name), leadingStoresMessage(best.network, name)];
     return { site: name, edit: null, ...expected, sentence, price, byHand: message(messages.byHand) };
   }
   // Among three regions, leaders in a whole region wait about as long as in one of its zones, and have more stores.
   const [[key, city] = [], zone] = best.site.path;
-  const losesLevel = ({ after }: Trial) => lostLevels(cluster, after).length > 0;
+  const losesLevel = ({ after }: Trial) => lostLevels(described, after).length > 0;
   const cities = network.sites.all.map((site) => site.city);
   const isWide = new Set(cities).size >= 3 && cities.filter((one) => one === best.site.city).length > 1;
   const wider =
@@ -85,7 +85,7 @@ export function leaderAdviceOf(
   const chosen = [...(wider && !losesLevel(wider) ? [wider] : []), trial].find(({ after }) =>
     isWorthIt(writeMs, meanWaitsOf(after.network).writeMs),
   );
-  return chosen && triedAdvice(cluster, chosen);
+  return chosen && triedAdvice(described, chosen);
 }
 
 interface Trial {
@@ -119,20 +119,20 @@ function triedAdvice(before: Description, { edit, name, after }: Trial): Advice 
 }
 
 /** Names the overload and its cure, if the application moves to TiDB servers that cannot carry it. */
-function overloadPrice(cluster: Description, origins: readonly SiteShare[], place: string): Message[] {
-  const overload = moves(cluster.network, origins) && overloadAt(cluster, origins, place);
+function overloadPrice(described: Description, origins: readonly SiteShare[], place: string): Message[] {
+  const overload = moves(described.network, origins) && overloadAt(described, origins, place);
   return overload ? [overload.sentence, message(messages.addFirst)] : [];
 }
 
 /** Returns the advice for a cluster in which only PD's leader is far from the leaders of the Regions. */
-function pdLeaderAdvice(cluster: Description, { site }: SiteLeaderRow): Advice | undefined {
-  const { network, nodes } = cluster;
+function pdLeaderAdvice(described: Description, { site }: SiteLeaderRow): Advice | undefined {
+  const { network, nodes } = described;
   const members = nodesAt(nodes, network.sites, site).filter(({ role, isDown }) => role === 'pd' && !isDown);
   const waits = meanWaitsOf(withPdLeaderAt(network, site));
   if (members.length === 0 || !isWorthIt(meanWaitsOf(network).writeMs, waits.writeMs)) return undefined;
   const actions = members.map(({ name }) => setLeaderPriority(name, leaderPriority.besideLeaders));
   const sentence = message(messages.pdLeader, { place: site.name, write: printWait(waits.writeMs) });
-  const commands = commandsWithSetup(actions, commandTargetOf(cluster, []));
+  const commands = commandsWithSetup(actions, commandTargetOf(described, []));
   return { site: site.name, edit: null, ...waits, sentence, price: [], ...commands };
 }
 

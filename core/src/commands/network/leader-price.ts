@@ -46,17 +46,17 @@ export function lostLevels(before: Description, after: Description): string[] {
   return failing.filter((level) => !failingBefore.includes(level));
 }
 
-function failingLevels(cluster: Description): string[] {
-  const models = modelsToJudge(cluster, 'sample');
+function failingLevels(described: Description): string[] {
+  const models = modelsToJudge(described, 'sample');
   const levels = models ? toEnd(judgingLevels(models, models[0].levels)) : [];
   return levels.flatMap(({ level, losses }) =>
-    losses.some(({ after }) => breachesBeforeRepair(cluster, after).some(isOutage)) ? level.level : [],
+    losses.some(({ after }) => breachesBeforeRepair(described, after).some(isOutage)) ? level.level : [],
   );
 }
 
 /** Returns the price of the edit that has turned `before` into `after`, in whole sentences, the worst first. */
 export function leaderPriceOf(before: Description, after: Description, place: string): Message[] {
-  const sizeOf = (cluster: Description) => trialSize(cluster, { language: 'en', horizon: 0 });
+  const sizeOf = (described: Description) => trialSize(described, { language: 'en', horizon: 0 });
   const { knowsQueries, knowsData } = after.demand.subject.workload;
   const size = knowsQueries || knowsData ? sizeOf(after) : undefined;
   const short = size?.needs.filter(({ count, present }) => count.mid > present) ?? [];

@@ -82,13 +82,13 @@ export function* answering(
 
 /** Simulates the first minutes of the largest loss that the cluster survives, so that the figure is that of `simulate`. */
 function* timingUsualDowntime(
-  cluster: Description,
+  described: Description,
   survive: SurviveResult,
 ): Steps<UsualDowntime | undefined> {
   const level = survivedLevel(levelsOf(survive));
   const [domain] = level?.one?.example.domains ?? [];
   if (level === undefined || domain === undefined || survive.now) return undefined;
-  const client = yield* timingCrash(cluster, domain, 'likely');
+  const client = yield* timingCrash(described, domain, 'likely');
   const ms = client.ok ? client.result.recoveredMs?.mid : undefined;
   return ms ? { level: level.name, ms } : undefined;
 }

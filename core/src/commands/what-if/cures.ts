@@ -53,13 +53,13 @@ const keyOf = ({ role, resource }: Scarcity) => `${role} ${resource}`;
 
 export class Cures {
   readonly unchanged: Attempt;
-  private readonly shortfalls = remembered((cluster: Description) => shortfallOf(cluster, this.horizon));
+  private readonly shortfalls = remembered((described: Description) => shortfallOf(described, this.horizon));
   /** Each step is made once, so that attempts which begin alike share their work. */
   private readonly candidates = remembered((_: Attempt) => new Map<string, readonly Candidate[]>());
 
   constructor(
     start: Proposal,
-    private readonly described: (proposal: Proposal) => Description,
+    private readonly descriptionOf: (proposal: Proposal) => Description,
     private readonly before: QuickSizeResult,
     private readonly horizon: number,
   ) {
@@ -68,7 +68,7 @@ export class Cures {
 
   /** Returns what an attempt still lacks. */
   shortfall({ proposal }: Attempt): Shortfall {
-    return this.shortfalls(this.described(proposal));
+    return this.shortfalls(this.descriptionOf(proposal));
   }
 
   /** The settings that relieve a shortage, and give up no safety. */

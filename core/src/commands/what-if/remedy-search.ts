@@ -47,7 +47,7 @@ export interface TriedRemedy {
   readonly provenRemains: number;
 }
 
-export const described = ({ cluster, plan }: OpenedCluster) => describeCluster(cluster, plan);
+export const descriptionOf = ({ cluster, plan }: OpenedCluster) => describeCluster(cluster, plan);
 
 /** Why an attempt is no remedy. `what` is the condition that it leaves. */
 export interface Obstacle {
@@ -77,7 +77,7 @@ export class RemedySearch {
   /** Why the last attempt that was judged is no remedy. */
   obstacle: Obstacle;
   private readonly cures: Cures;
-  private readonly described: (proposal: Proposal) => Description;
+  private readonly descriptionOf: (proposal: Proposal) => Description;
   private readonly nodes = once(() => this.judged('nodes', this.cures.unchanged));
   private readonly setting = once(() => this.completed('setting', this.cures.setting()));
   /** The mix and the option in which every machine grows are often the same attempt. */
@@ -93,8 +93,8 @@ export class RemedySearch {
   ) {
     this.horizon = options.horizon ?? horizonOf(start.plan);
     this.obstacle = before.needs.some(({ short }) => short) ? { why: message(messages.untried) } : {};
-    this.described = (proposal) => (proposal === start ? today : described(proposal));
-    this.cures = new Cures(start, this.described, before, this.horizon);
+    this.descriptionOf = (proposal) => (proposal === start ? today : descriptionOf(proposal));
+    this.cures = new Cures(start, this.descriptionOf, before, this.horizon);
   }
 
   /** Returns the remedy of a kind. If it leaves a shortage of memory, it also lowers the caches. */
@@ -178,7 +178,7 @@ export class RemedySearch {
     if (withNodes === undefined || withNodes.steps.length === 0) return undefined;
     const attempt = this.cures.withUnavoidable(withNodes);
     const { proposal } = attempt;
-    const after = trialSize(described(proposal), this.options);
+    const after = trialSize(descriptionOf(proposal), this.options);
     // While nodes are missing, `size` judges neither the objectives nor a guessed or missing load. A condition that only
     // appears afterwards as unknown is therefore not worse.
     const isWorseNow = ({ what, status }: Condition) =>
@@ -213,7 +213,7 @@ export class RemedySearch {
     after: QuickSizeResult,
   ): Remedy {
     const { language } = this.options;
-    const effect = effectOf(proposal, this.before, after, this.options, this.described(withoutNodes));
+    const effect = effectOf(proposal, this.before, after, this.options, this.descriptionOf(withoutNodes));
     const multiplies = after.needs.some(({ component, present }) =>
       this.before.needs.some(
         (need) => need.component === component && isOutOfProportion(need.present, present),

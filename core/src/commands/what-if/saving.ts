@@ -19,7 +19,7 @@ import type { Steps } from '../../base/steps';
 import { printNumber } from '../../base/units/print';
 import { clusterErrors } from '../../check/analyse';
 import { editableProposal, withEdit } from '../../generate/reshape/reshape';
-import { described } from '../../generate/reshape/steps';
+import { descriptionOf } from '../../generate/reshape/steps';
 import { horizonOf } from '../../input/formats/plan/period';
 import { currencyOf } from '../../input/formats/plan/plan';
 import type { Description } from '../../model/description/describe';
@@ -53,13 +53,13 @@ const measurables = [
 /** Returns the saving, or null. A cluster whose counts show no room is not tried. */
 export function* savingOf(files: Proposal, options: RemedyOptions): Steps<Saving | null> {
   const { language, horizon = horizonOf(files.plan) } = options;
-  const today = described(files);
+  const today = descriptionOf(files);
   let cuts = largestCuts(today, horizon);
   if (cuts.length === 0 || !hasSoundFiles(files) || trialSize(today, options).outcome.status !== 'ok')
     return null;
   const start = editableProposal(asToday(files));
   if (!start.ok) return null;
-  const before = described(start.result);
+  const before = descriptionOf(start.result);
   let smallest = start.result;
   for (const { component, machines: most } of [...cuts]) {
     const from = smallest;
@@ -75,7 +75,7 @@ export function* savingOf(files: Proposal, options: RemedyOptions): Steps<Saving
       const after = withEdit(from, { kind: 'remove-count', component, count: sizes[index] ?? 0 }, language);
       yield;
       if (!after.ok || isolationOf(after.result) !== isolationOf(from)) return false;
-      if (!(yield* isAsSafe(before, described(after.result), horizon)) || !hasSoundFiles(after.result))
+      if (!(yield* isAsSafe(before, descriptionOf(after.result), horizon)) || !hasSoundFiles(after.result))
         return false;
       smallest = after.result;
       return true;
@@ -84,7 +84,7 @@ export function* savingOf(files: Proposal, options: RemedyOptions): Steps<Saving
     cuts = cutsWith(sizes[chosen ?? -1] ?? 0).filter(({ machines }) => machines > 0);
   }
   return freesEnough(before, cuts)
-    ? rendered<Saving>(savingBetween(before, described(smallest), cuts, options), language)
+    ? rendered<Saving>(savingBetween(before, descriptionOf(smallest), cuts, options), language)
     : null;
 }
 

@@ -49,27 +49,27 @@ const holdsData = (component: Component) => component === 'tikv' || roleOf(compo
 const scarcity = (component: Component, resource: Upgrade) => ({ role: roleOf(component), resource });
 
 /** Returns what a cluster lacks within `horizon` months. Each field is computed when it is first read. */
-export function shortfallOf(cluster: Description, horizon: number): Shortfall {
-  const budgets = budgetsOf(cluster, horizon).flatMap(({ status, resource, components }) =>
+export function shortfallOf(described: Description, horizon: number): Shortfall {
+  const budgets = budgetsOf(described, horizon).flatMap(({ status, resource, components }) =>
     isShortage(status) && resource !== 's3' ? { resource, components } : [],
   );
   const ofBudgets = (some: typeof budgets) =>
     some.flatMap(({ resource, components }) => components.map((one) => scarcity(one, resource)));
   const withoutData = budgets.filter((one) => one.resource === 'disk' && !one.components.some(holdsData));
-  const cores = proposedOrdersOf(cluster, horizon).flatMap(({ component, larger }) =>
+  const cores = proposedOrdersOf(described, horizon).flatMap(({ component, larger }) =>
     larger ? scarcity(component, 'cpu') : [],
   );
   // This memory is short by a measurement, or for the connections, although the budgets hold.
   const memory = [
-    ...rolesShortOfMemory(cluster),
-    ...(poolShortageOf(cluster, horizon) ? ['tidb' as const] : []),
+    ...rolesShortOfMemory(described),
+    ...(poolShortageOf(described, horizon) ? ['tidb' as const] : []),
   ].map((role) => scarcity(role, 'memory'));
   const unrelieved = () => {
     const ordered = shortfall.orders.map(({ component }) => component);
     return budgets.filter((one) => one.resource === 'memory' || !relievesDisk(ordered, one.components));
   };
   const shortfall: Shortfall = lazyFields<Shortfall>({
-    orders: () => ordersOf(cluster, horizon).filter(({ short }) => short !== null),
+    orders: () => ordersOf(described, horizon).filter(({ short }) => short !== null),
     scarce: () => [
       ...shortfall.orders.flatMap(scarcitiesOf),
       ...ofBudgets(budgets.filter((one) => shortfall.orders.length === 0 || !withoutData.includes(one))),
@@ -78,7 +78,7 @@ export function shortfallOf(cluster: Description, horizon: number): Shortfall {
     ],
     unavoidable: () => [...ofBudgets(withoutData), ...cores],
     size: () =>
-      noCountTrouble(cluster, horizon) === undefined
+      noCountTrouble(described, horizon) === undefined
         ? addedNodes(shortfall.orders) + unrelieved().length + cores.length + memory.length
         : Number.MAX_VALUE,
     beyondNodes: () =>
@@ -91,7 +91,7 @@ export function shortfallOf(cluster: Description, horizon: number): Shortfall {
         ...cores,
         ...memory,
       ].map(({ role }) => role),
-    cost: () => costWith(cluster, shortfall.orders, horizon),
+    cost: () => costWith(described, shortfall.orders, horizon),
   });
   return shortfall;
 }
@@ -104,17 +104,17 @@ function scarcitiesOf({ component, because, raisedFrom }: Order): Scarcity[] {
   ];
 }
 
-function costWith(cluster: Description, orders: readonly Order[], horizon: number): number | undefined {
-  const { subject } = cluster.demand;
+function costWith(described: Description, orders: readonly Order[], horizon: number): number | undefined {
+  const { subject } = described.demand;
   const lacksPrice = (order: Order) =>
     order.add.length > 0 &&
     followsHardware(subject.plan, roleOf(order.component)) &&
     newNodePrice(order, subject) === undefined;
-  const listed = hasUnpricedTraffic(cluster) || orders.some(lacksPrice) ? undefined : listedCosts(subject);
+  const listed = hasUnpricedTraffic(described) || orders.some(lacksPrice) ? undefined : listedCosts(subject);
   const paidNodes = (order: Order) =>
-    givesNodesBack(cluster)
+    givesNodesBack(described)
       ? sum(
-          deliveriesOf(cluster, [order], horizon).map(({ more, daysLeft, lastDay }) =>
+          deliveriesOf(described, [order], horizon).map(({ more, daysLeft, lastDay }) =>
             lastDay === undefined
               ? more
               : monthlyShareOf((more * (lastDay - Math.max(0, daysLeft))) / monthDays, horizon),

@@ -32,11 +32,11 @@ export function storeRestrictions(
   instance: Instance,
   language: Language,
 ): readonly string[] {
-  const description = describeCluster(cluster, plan);
-  const { node, store } = description.stores.find((candidate) => candidate.node.id === instance.id) ?? {};
+  const described = describeCluster(cluster, plan);
+  const { node, store } = described.stores.find((candidate) => candidate.node.id === instance.id) ?? {};
   if (store === undefined || node === undefined) return [];
-  const { view: pdView, rules } = description;
-  const explainer = new Explainer(description);
+  const { view: pdView, rules } = described;
+  const explainer = new Explainer(described);
   const storeSentence = (template: Template, why: Wording): Message =>
     message(template, { store: node.id, why });
   const matchesNoRule = rules?.rules.every(

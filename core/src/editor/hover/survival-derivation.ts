@@ -60,10 +60,10 @@ const messages = {
 const maxSteps = 12;
 
 /** Explains how `survive` calculated its result: the placement, and one example failure. */
-export function derivationOf(cluster: Description, result: SurviveResult, language: Language): Derivation {
+export function derivationOf(described: Description, result: SurviveResult, language: Language): Derivation {
   const format = formatIn(language);
   if (result.levels.length === 0) return { placement: [], example: undefined };
-  const model = survivalModels(cluster).main;
+  const model = survivalModels(described).main;
   // The rules ask for `replicas` copies, of which PD can place `placed`.
   const { placed, replicas } = model;
   const stores = result.stores;

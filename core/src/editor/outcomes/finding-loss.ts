@@ -73,7 +73,7 @@ export function* findingLossOf(
 ): Generator<void, FindingLoss | undefined> {
   const models = modelsToJudge(describeCluster(cluster, workspace.plans.get(cluster)), 'sample');
   if (models === undefined) return undefined;
-  const [{ levels, byRole, cluster: described }] = models;
+  const [{ levels, byRole, described }] = models;
   const concern = concerns[finding.code];
   const losesQuorum = ({ service, quorums }: AfterLoss) =>
     concern?.quorum === 'pd' ? service.pd === 'lost' : quorums.offline > 0;
@@ -114,18 +114,18 @@ function usesLabels({ replication }: Cluster): boolean {
 
 /** Returns the headline that `survive` has for the loss of this quorum. */
 function harmOf(
-  cluster: Description,
+  described: Description,
   { judged, after }: { readonly judged: LossLevel; readonly after: AfterLoss },
   concern: Concern | undefined,
   words = messages.harm,
 ): Message | undefined {
-  const breach = breachesBeforeRepair(cluster, after).find(({ what, cause }) =>
+  const breach = breachesBeforeRepair(described, after).find(({ what, cause }) =>
     concern?.quorum === 'pd' ? cause === 'no-majority' : what === 'quorums',
   );
   if (breach === undefined) return undefined;
-  const level = lossName(cluster, judged.level);
+  const level = lossName(described, judged.level);
   // The same loss may also stop PD or TiDB, which is not the cost of a finding on replicas.
   const harm = breach.cause === 'offline' && stopsService(after.service) ? 'partial' : undefined;
-  const [headline] = harmHeadlines(cluster, breach, after, judged, level, harm);
+  const [headline] = harmHeadlines(described, breach, after, judged, level, harm);
   return headline && message(words, { mark: statusMarks[breach.status], headline });
 }

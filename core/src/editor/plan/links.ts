@@ -95,11 +95,11 @@ export function linkHover({ links, facts }: Network, offset: number, language: L
 }
 
 /** Returns hover paragraphs for the value of `fail` or `heal`: what its links join, or else the links that it may name. */
-export function cutLinkHover(cluster: Description, value: string, language: Language): string[] {
-  const named = linksIn(cluster, value);
+export function cutLinkHover(described: Description, value: string, language: Language): string[] {
+  const named = linksIn(described, value);
   if (named.ok && named.result.links.length > 0)
     return named.result.links.map((link) => joinsText(link, language));
-  const paths = listLinks(cluster.network).map(linkPath);
+  const paths = listLinks(described.network).map(linkPath);
   return paths.length === 0
     ? []
     : [formatIn(language)(messages.available, { links: abbreviatedList(paths) })];

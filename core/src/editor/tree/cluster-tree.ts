@@ -84,7 +84,7 @@ const messages = {
 };
 
 interface TreeContext extends Pick<TreeOptions, 'takeDowns' | 'cutOff'> {
-  readonly description: Description;
+  readonly described: Description;
   /** The state and disk fill of each node according to the dumps, by id. */
   readonly observed: ReadonlyMap<string, SeenNode>;
   /** The ids of the nodes that are down, in reality or in a simulation. */
@@ -95,11 +95,11 @@ interface TreeContext extends Pick<TreeOptions, 'takeDowns' | 'cutOff'> {
 /** Returns the rows below a cluster, nested as in the report. A disk's fill is shown only if a dump measured it. */
 export function clusterTree(cluster: Cluster, plan: Plan | undefined, options: TreeOptions): PartRow[] {
   const { language, lines } = options;
-  const description = describeCluster(cluster, plan);
-  const observedNodes = seenNodes(cluster, description);
+  const described = describeCluster(cluster, plan);
+  const observedNodes = seenNodes(cluster, described);
   const context: TreeContext = {
     ...options,
-    description,
+    described,
     observed: new Map(observedNodes.map((node) => [node.id, node])),
     down: new Set([
       ...options.down,
@@ -107,7 +107,7 @@ export function clusterTree(cluster: Cluster, plan: Plan | undefined, options: T
     ]),
     language,
   };
-  return [...rowsBelow(topologyOf(cluster, lines, description), context), ...scenarioRows(options)];
+  return [...rowsBelow(topologyOf(cluster, lines, described), context), ...scenarioRows(options)];
 }
 
 function rowsBelow({ children, instances }: TopologyNode, context: TreeContext): PartRow[] {
@@ -152,9 +152,7 @@ function completeRow(
 ): PartRow {
   const down = instances.filter(({ id }) => context.down.has(id));
   const isAllDown = down.length === instances.length;
-  const fail = isAllDown
-    ? undefined
-    : domainPaths.find((path) => resolveFailure(context.description, path).ok);
+  const fail = isAllDown ? undefined : domainPaths.find((path) => resolveFailure(context.described, path).ok);
   // Link the row to a store, because a store's entry has the labels that the row is named after.
   const linkedInstance = instances.find(({ role }) => role === 'tikv') ?? instances[0];
   const format = formatIn(context.language);

@@ -15,7 +15,7 @@ import { withControlEdits } from '../what-if/rewrite';
 import { measurementEdits, statesMeasurements } from '../what-if/without-dumps';
 import { directiveEdit, stateEdit } from './directives';
 
-const described = ({ cluster, plan }: OpenedCluster) => describeCluster(cluster, plan);
+const descriptionOf = ({ cluster, plan }: OpenedCluster) => describeCluster(cluster, plan);
 
 /** Returns the copy with all that it lacks of `original`. What its files cannot take is left out. */
 export function withTakenOver(
@@ -26,15 +26,15 @@ export function withTakenOver(
   const { version, proposed } = original.cluster;
   const dataChange = proposed?.dataChange;
   const getsUsedSpace =
-    lostStoreDump(original) && described(original).demand.subject.measured.usedBytes?.isCounted;
+    lostStoreDump(original) && descriptionOf(original).demand.subject.measured.usedBytes?.isCounted;
   const steps: ((one: Proposal) => ControlEdits)[] = [
     (one) => ({ edits: commentEdits(one, original) }),
     // A topology that is JSON takes no comment, so its plan states the version.
     (one) => (lacksVersion(one, original) ? { entries: [{ path: ['version'], yaml: version.value }] } : {}),
     (one) => ({ entries: loadEntries(one.plan, original.plan, todaysPlan) }),
-    (one) => keptTotals(described(original), described(one), getsUsedSpace),
-    (one) => (dataChange && !getsUsedSpace ? { edits: scaleAmounts(described(one), dataChange) } : {}),
-    (one) => (lostStoreDump(original) ? measurementEdits(described(original), one) : {}),
+    (one) => keptTotals(descriptionOf(original), descriptionOf(one), getsUsedSpace),
+    (one) => (dataChange && !getsUsedSpace ? { edits: scaleAmounts(descriptionOf(one), dataChange) } : {}),
+    (one) => (lostStoreDump(original) ? measurementEdits(descriptionOf(original), one) : {}),
   ];
   return steps.reduce((one, step) => {
     const changes = step(one);
@@ -47,8 +47,8 @@ export function withTakenOver(
 /** Returns true if the copy has the nodes, the states and the measurements of `original`, on machines that it has alone. */
 export function isFaithful(copy: OpenedCluster, original: OpenedCluster): boolean {
   const nodesOf = (opened: OpenedCluster) => {
-    const { silent, leaving } = absentNodes(described(opened));
-    return described(opened)
+    const { silent, leaving } = absentNodes(descriptionOf(opened));
+    return descriptionOf(opened)
       .nodes.map((node) => `${node.id} ${silent.has(node)} ${leaving.has(node)}`)
       .sort()
       .join();
@@ -57,8 +57,8 @@ export function isFaithful(copy: OpenedCluster, original: OpenedCluster): boolea
   return (
     nodesOf(copy) === nodesOf(original) &&
     !instances.some(({ host }) => host && tenants?.has(host.value)) &&
-    hasSameFreeRoom(described(copy), described(original)) &&
-    (!lostStoreDump(original) || statesMeasurements(described(original), described(copy)))
+    hasSameFreeRoom(descriptionOf(copy), descriptionOf(original)) &&
+    (!lostStoreDump(original) || statesMeasurements(descriptionOf(original), descriptionOf(copy)))
   );
 }
 
@@ -71,9 +71,9 @@ const negligibleShare = measuredFillStep / 2;
  */
 function hasSameFreeRoom(copy: Description, original: Description): boolean {
   return original.stores.every(({ node: { id }, store: { capacityBytes } }) => {
-    const roomIn = (cluster: Description) =>
-      capacityBytes * (cluster.demand.sheet.value('usable_share')?.mid ?? 1) -
-      (storeDisks(cluster).get(id)?.otherBytes ?? 0);
+    const roomIn = (described: Description) =>
+      capacityBytes * (described.demand.sheet.value('usable_share')?.mid ?? 1) -
+      (storeDisks(described).get(id)?.otherBytes ?? 0);
     return Math.abs(roomIn(copy) - roomIn(original)) <= negligibleShare * capacityBytes;
   });
 }
@@ -94,7 +94,7 @@ function commentEdits(copy: Proposal, original: OpenedCluster) {
   const file = workspace.files.find(({ path }) => path === cluster.path)?.parsed;
   if (file === undefined) return [];
   const { version, tiupName, shown } = original.cluster;
-  const { silent, leaving } = absentNodes(described(copy));
+  const { silent, leaving } = absentNodes(descriptionOf(copy));
   const absentIds = new Set([...silent, ...leaving].map(({ id }) => id));
   return [
     ...(lacksVersion(copy, original) ? [directiveEdit(file, 'version', version.value)] : []),

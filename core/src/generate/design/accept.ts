@@ -70,21 +70,21 @@ export function* acceptOrRefuse(
   yield;
   const chosen = chooseCluster(analysis, undefined);
   if (!chosen.ok) return { cause: 'other', reason: chosen.problem };
-  const cluster = describeCluster(
+  const described = describeCluster(
     chosen.result,
     agedTo(analysis, wish.options.today).plans.get(chosen.result),
   );
-  const pdOverload = pdTimestampProblem(cluster.demand, horizon);
+  const pdOverload = pdTimestampProblem(described.demand, horizon);
   if (pdOverload !== undefined) return { cause: 'load', reason: pdOverload };
-  const restore = judgeRestore(cluster, horizon);
+  const restore = judgeRestore(described, horizon);
   if (restore?.cause === 'time') return { cause: 'restore', reason: restore.message };
-  const counters = countersOf(cluster, cluster.demand);
-  const capacityProblem = outOfReach(counters, cluster.demand, { month: horizon, end: 'mid' });
+  const counters = countersOf(described, described.demand);
+  const capacityProblem = outOfReach(counters, described.demand, { month: horizon, end: 'mid' });
   if (capacityProblem !== undefined) return { cause: 'other', reason: capacityProblem };
   // A trial is a design that is only compared with others, so its objectives are not judged here.
-  const orders = ordersOf(cluster, horizon);
-  const { outcome, uses } = judgeOrders(cluster, orders, horizon, wish.isTrial ? [] : undefined);
-  const unrendered = { outcome, bottleneck: bottleneckOf(uses, orders, cluster.demand.sheet) };
+  const orders = ordersOf(described, horizon);
+  const { outcome, uses } = judgeOrders(described, orders, horizon, wish.isTrial ? [] : undefined);
+  const unrendered = { outcome, bottleneck: bottleneckOf(uses, orders, described.demand.sheet) };
   const sizing = {
     needs: orders,
     uses,
@@ -111,7 +111,7 @@ export function* acceptOrRefuse(
   );
   if (repairWarning !== undefined)
     return { cause: 'other', reason: localized(() => repairWarning.reason ?? ''), needsStores: true };
-  const missedLatency = latencyProblem(cluster);
+  const missedLatency = latencyProblem(described);
   if (missedLatency !== undefined) return { cause: 'p99', reason: missedLatency };
   // `check` judges the objectives over a whole year. For a shorter horizon its finding is dropped, and the verdict of
   // `size` decides.
@@ -125,33 +125,33 @@ export function* acceptOrRefuse(
   );
   // Report a lack of resources now, before the slow survival test. Other findings wait until after the test, which
   // gives a better explanation if the cluster does not survive.
-  const memoryShortage = memoryShortageOf(cluster, horizon);
+  const memoryShortage = memoryShortageOf(described, horizon);
   if (blockingFinding?.code.startsWith('resources/'))
     return { ...refusalOf(blockingFinding), ...memoryShortage };
   if (memoryShortage !== undefined) return { cause: 'machine', reason: sizingHeadline, ...memoryShortage };
-  if (poolShortageOf(cluster, horizon) !== undefined)
+  if (poolShortageOf(described, horizon) !== undefined)
     return { cause: 'machine', reason: sizingHeadline, role: 'tidb' };
-  const survivalRefusal = wish.isTrial ? undefined : yield* checkSurvival(cluster);
+  const survivalRefusal = wish.isTrial ? undefined : yield* checkSurvival(described);
   if (survivalRefusal !== undefined) return survivalRefusal;
   // A recovery that is too late is reported first, because its refusal tells the search which limit to relax.
-  const recoveryRefusal = wish.isTrial ? undefined : yield* checkRecovery(cluster, wish);
+  const recoveryRefusal = wish.isTrial ? undefined : yield* checkRecovery(described, wish);
   if (recoveryRefusal?.cause === 'rto') return recoveryRefusal;
   if (blockingFinding !== undefined) return refusalOf(blockingFinding);
   if (sizing.outcome.status === 'failed') return { cause: 'other', reason: sizingHeadline };
-  return recoveryRefusal ?? { files, cluster, size: sizing, findings };
+  return recoveryRefusal ?? { files, described, size: sizing, findings };
 }
 
 /** Returns why the middle estimate of the latency misses `objectives.p99`, or undefined if it is met or unknown. */
-export function latencyProblem(cluster: Description): Message | undefined {
-  const goalMs = cluster.demand.subject.plan?.objectives.p99?.value.mid;
+export function latencyProblem(described: Description): Message | undefined {
+  const goalMs = described.demand.subject.plan?.objectives.p99?.value.mid;
   if (goalMs === undefined) return undefined;
-  const { p99, use } = modelledLatency(cluster);
+  const { p99, use } = modelledLatency(described);
   if (p99 !== undefined && use !== undefined && p99.mid > goalMs)
     return message(messages.slow, {
       got: printDuration(p99.mid, 'exact'),
       wanted: printDuration(goalMs, 'exact'),
     });
-  const judged = judgeLatency(cluster);
+  const judged = judgeLatency(described);
   return judged?.status === 'missed' ? judged.message : undefined;
 }
 
@@ -168,39 +168,39 @@ function refusalOf({ code, message: problem }: Finding): Refused {
  * because it sizes each role alone, without processes such as monitoring on the same machine.
  */
 function memoryShortageOf(
-  cluster: Description,
+  described: Description,
   month: number,
 ): Pick<Refused, 'role' | 'memoryBytes'> | undefined {
-  const exceededBudget = memoryBudgetsOf(cluster, month).find(({ status }) => status === 'failed');
+  const exceededBudget = memoryBudgetsOf(described, month).find(({ status }) => status === 'failed');
   const role = roles.find((candidate) => exceededBudget?.components.map(roleOf).includes(candidate));
   return exceededBudget && role && { role, memoryBytes: exceededBudget.neededBytes.mid };
 }
 
 /** Returns a refusal if the cluster misses `objectives.survive`, or if unknown locations leave that undecided. */
-function* checkSurvival(cluster: Description): Steps<Refused | undefined> {
+function* checkSurvival(described: Description): Steps<Refused | undefined> {
   const [judged] = yield* withoutProgress(
-    judgingObjectives(cluster, 0, { only: ['survive'], depth: 'sample' }),
+    judgingObjectives(described, 0, { only: ['survive'], depth: 'sample' }),
   );
   const isMissed = judged?.status === 'missed' || judged?.missing === 'places';
   if (!isMissed) return undefined;
   // A likely answer does not say what is missing, so the reason names the nodes whose zones are only guessed.
   const guessed = memberRoles
-    .flatMap((role) => nodesByRole(cluster.nodes)[role])
+    .flatMap((role) => nodesByRole(described.nodes)[role])
     .filter(({ likelyDomains }) => likelyDomains);
   if (judged.likelyHolds === undefined || guessed.length === 0)
     return { cause: 'other', reason: judged.message };
-  const why = unknownLocation(cluster, guessed);
+  const why = unknownLocation(described, guessed);
   return { cause: 'other', reason: message(messages.but, { headline: judged.message, why }) };
 }
 
 /** Returns a refusal if the cluster misses `objectives.rto`. A recovery that is too late is simulated for its usual time. */
-function* checkRecovery(cluster: Description, wish: Wish): Steps<Refused | undefined> {
+function* checkRecovery(described: Description, wish: Wish): Steps<Refused | undefined> {
   const [rto] = wish.plan.objectives.rto
-    ? yield* withoutProgress(judgingObjectives(cluster, 0, { only: ['rto'] }))
+    ? yield* withoutProgress(judgingObjectives(described, 0, { only: ['rto'] }))
     : [];
   if (rto === undefined || rto.status === 'met') return undefined;
   if (rto.cause !== 'time') return { cause: 'other', reason: rto.message };
-  const { simulated } = yield* simulatingWorst(cluster, wish);
+  const { simulated } = yield* simulatingWorst(described, wish);
   const usual = simulated && printDuration(simulated.usualMs);
   return { cause: 'rto', reason: usual ? message(messages.late, { late: rto.message, usual }) : rto.message };
 }

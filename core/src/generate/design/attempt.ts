@@ -38,7 +38,7 @@ export interface Rejection {
 /** The files of a design that passed the checks of all commands, with the results of these checks. */
 export interface Accepted {
   readonly files: readonly InputFile[];
-  readonly cluster: Description;
+  readonly described: Description;
   /** The parts of the answer of the `size` command that a design reports. */
   readonly size: Pick<SizeResult, 'outcome' | 'uses' | 'bottleneck'> & { readonly needs: readonly Order[] };
   /** The findings that `check` still reports for the files. */

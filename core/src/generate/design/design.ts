@@ -160,8 +160,8 @@ function* saferDesign(
   recommended: FoundDesign,
 ): Steps<FoundDesign | undefined> {
   const minLikelihood = Math.max(
-    likelihoodOf(wish, cheapest.cluster),
-    likelihoodOf(wish, recommended.cluster),
+    likelihoodOf(wish, cheapest.described),
+    likelihoodOf(wish, recommended.described),
   );
   // Accept machines that are fit only for tests if the recommended design also misses the wanted grade of machines.
   const grade = gradeProblemsOf(wish, recommended).length === 0 ? wantedGrade(wish) : 'tests';
@@ -344,7 +344,7 @@ function* noDesign({ wish, search }: Task, attempt: Attempt): Steps<DesignResult
 function* resultOf(task: Task, cheapest: FoundDesign, recommended: FoundDesign): Steps<DesignResult> {
   const { wish } = task;
   const { language, horizon } = wish.options;
-  const expected = expectedOf(recommended.cluster.demand, []);
+  const expected = expectedOf(recommended.described.demand, []);
   const { field, ...judgement } = yield* judgementOf(wish, recommended, recommended);
   return {
     schema,
@@ -353,9 +353,9 @@ function* resultOf(task: Task, cheapest: FoundDesign, recommended: FoundDesign):
     ...field,
     ok: true,
     summary: render(sentenceOf(wish, recommended), language),
-    data: render(statedAmount(recommended.cluster.demand), language),
-    workload: render(workloadText(recommended.cluster.demand), language),
-    ...(!changesOverTime(recommended.cluster.demand.forecast) && { isSteady: true }),
+    data: render(statedAmount(recommended.described.demand), language),
+    workload: render(workloadText(recommended.described.demand), language),
+    ...(!changesOverTime(recommended.described.demand.forecast) && { isSteady: true }),
     horizon,
     designs: [
       yield* designOf('cheapest', task, cheapest),

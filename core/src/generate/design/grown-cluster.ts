@@ -237,14 +237,14 @@ export function* designGrownCluster(
   if (forbiddenZone !== undefined) return reject('other', message(messages.site, { zone: forbiddenZone }));
   if (withoutPrice !== undefined && wish.plan.objectives.budget !== undefined)
     return reject('other', message(messages.noPrice, { role: componentNames[withoutPrice] }));
-  const { subject } = verdict.cluster.demand;
+  const { subject } = verdict.described.demand;
   // A machine of a type without a price leaves the bill empty, even if it runs no node that is counted.
   const isPriced = withoutPrice === undefined && listedCosts(subject) !== undefined;
-  const [missingPrice] = isPriced ? [] : missingPrices(verdict.cluster);
+  const [missingPrice] = isPriced ? [] : missingPrices(verdict.described);
   const unchecked =
-    (wish.plan.objectives.budget && missingPrice) ?? uncheckedBudget(wish, () => verdict.cluster);
+    (wish.plan.objectives.budget && missingPrice) ?? uncheckedBudget(wish, () => verdict.described);
   if (unchecked !== undefined) return reject('other', unchecked);
-  const costs = designCostsOf(wish, verdict.cluster, nodes, isPriced);
+  const costs = designCostsOf(wish, verdict.described, nodes, isPriced);
   const budgetProblem = overBudget(wish, costs.costPerMonth);
   if (budgetProblem !== undefined) return reject('budget', budgetProblem);
   const pools = poolsToGrow(subject.cluster, nodes);
@@ -297,19 +297,19 @@ function newCompanionHardware({ plan, machines }: Wish, cluster: Cluster): Recor
  * without prices.
  */
 function nodesOf(
-  { cluster, size }: Accepted,
+  { described, size }: Accepted,
   todaysDescription: Description,
   machines: ReadonlyMap<Need['component'], CatalogueMachine>,
 ): DesignNodes[] {
-  const points = listedCosts(cluster.demand.subject, (payer) => {
+  const points = listedCosts(described.demand.subject, (payer) => {
     const machine = payer === 'other' ? undefined : machines.get(payer);
     if (machine === undefined) return 0;
     const { price: _, ...withoutPrice } = machine;
     return costOf(withoutPrice) / hoursPerMonth;
   });
-  const zoneKey = cluster.levels.find(isZone) ?? 'zone';
+  const zoneKey = described.levels.find(isZone) ?? 'zone';
   return size.needs.map(({ component, present, each, count }) => {
-    const zones = cluster.nodes.flatMap(
+    const zones = described.nodes.flatMap(
       (node) => (componentOf(node) === component && domainOf(node, zoneKey)) || [],
     );
     return {

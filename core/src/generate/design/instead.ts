@@ -178,7 +178,7 @@ function* suggestSlowerRestore(wish: Wish, search: Search): Steps<Message[]> {
   const withRestoreTime = (time: string | undefined) => withPlanChanges(wish, { 'objectives.restore': time });
   const unconstrained = (yield* search({ ...withRestoreTime(undefined), isTrial: true })).found;
   if (unconstrained === undefined) return [];
-  const sheet = backupSheet(unconstrained.cluster, wish.options.horizon);
+  const sheet = backupSheet(unconstrained.described, wish.options.horizon);
   const [minSeconds = 0, maxSeconds = 0] = ['restore_time_least', 'restore_time'].map(
     (name) => sheet.value(name)?.mid,
   );
@@ -268,8 +268,8 @@ function withoutLimit(wish: Wish, cause: Rejection['cause']): Loosened | undefin
     case 'rto': {
       // The objective is relaxed and not removed, because without it the slowest recovery would not be simulated.
       const relaxed = withPlanChanges(wish, { 'objectives.rto': '1 h' });
-      const secondsOf = ({ cluster }: FoundDesign) =>
-        Math.ceil((toEnd(simulatingWorst(cluster, relaxed)).simulated?.downtimeMs ?? 0) / 1000);
+      const secondsOf = ({ described }: FoundDesign) =>
+        Math.ceil((toEnd(simulatingWorst(described, relaxed)).simulated?.downtimeMs ?? 0) / 1000);
       return { wish: relaxed, changes: (found) => [message(messages.rto, { seconds: secondsOf(found) })] };
     }
     case 'sites':
@@ -287,8 +287,8 @@ function withoutLimit(wish: Wish, cause: Rejection['cause']): Loosened | undefin
   }
 }
 
-function p99Ms({ cluster }: FoundDesign): number {
-  return Math.ceil(modelledLatency(cluster).p99?.mid ?? 0);
+function p99Ms({ described }: FoundDesign): number {
+  return Math.ceil(modelledLatency(described).p99?.mid ?? 0);
 }
 
 /** Returns the wish with invented zones or regions added to `sites`, so that there are three. */

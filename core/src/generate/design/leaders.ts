@@ -62,15 +62,15 @@ export function leaderFiles(
 }
 
 /** Returns the p99 of the cluster with and without the leader rules, or null if the files have no such rules. */
-export function leadersOf(files: readonly InputFile[], cluster: Description): Required<Design>['leaders'] {
-  const zone = cluster.demand.subject.plan?.workload.zone?.value;
+export function leadersOf(files: readonly InputFile[], described: Description): Required<Design>['leaders'] {
+  const zone = described.demand.subject.plan?.workload.zone?.value;
   const filesWithoutRules = files.filter(({ path }) => path !== leaderFileNames.rules);
   if (zone === undefined || filesWithoutRules.length === files.length) return null;
-  return { zone, p99Ms: p99Of(cluster), spreadP99Ms: p99Of(describeWritten(filesWithoutRules)) };
+  return { zone, p99Ms: p99Of(described), spreadP99Ms: p99Of(describeWritten(filesWithoutRules)) };
 }
 
-function p99Of(cluster: Description): number | null {
-  const { p99, use } = modelledLatency(cluster);
+function p99Of(described: Description): number | null {
+  const { p99, use } = modelledLatency(described);
   return p99 === undefined || use === undefined ? null : Number(p99.mid.toPrecision(3));
 }
 
@@ -78,8 +78,8 @@ function p99Of(cluster: Description): number | null {
  * Returns notes on how to apply the leader files, and on the latency that they save. If there are no such files and the
  * cluster spans cloud regions, returns a note on its latency instead.
  */
-export function leaderNotes({ leaders }: Pick<Design, 'leaders'>, cluster: Description): Message[] {
-  if (!leaders) return crossRegionNotes(cluster);
+export function leaderNotes({ leaders }: Pick<Design, 'leaders'>, described: Description): Message[] {
+  if (!leaders) return crossRegionNotes(described);
   const { zone, p99Ms, spreadP99Ms } = leaders;
   return [
     message(messages.runScript, { script: leaderFileNames.script, zone }),
@@ -94,8 +94,8 @@ export function leaderNotes({ leaders }: Pick<Design, 'leaders'>, cluster: Descr
   ];
 }
 
-function crossRegionNotes(cluster: Description): Message[] {
-  const isSpread = widestLevelAmong(cluster.network.leaders.map(({ site }) => site)) === 'region';
-  const p99 = isSpread ? p99Of(cluster) : null;
+function crossRegionNotes(described: Description): Message[] {
+  const isSpread = widestLevelAmong(described.network.leaders.map(({ site }) => site)) === 'region';
+  const p99 = isSpread ? p99Of(described) : null;
   return p99 === null ? [] : [message(messages.crossRegionP99, { p99: printDuration(p99, 'exact') })];
 }

@@ -307,25 +307,25 @@ export class MachineSearch {
     return diskCount > counted.count ? { ...counted, count: diskCount } : counted;
   }
 
-  /** Counts the machines that the role needs at the horizon, by running the search of `size` on the seed `cluster`. */
-  private countOn(cluster: Description, hardware: Hardware, reserve: Reserve): Counted {
+  /** Counts the machines that the role needs at the horizon, by running the search of `size` on the seed `described`. */
+  private countOn(described: Description, hardware: Hardware, reserve: Reserve): Counted {
     const { wish, arrangement, role, cpuShare, runsPd } = this;
     const minCount = minMachineCount(arrangement, role);
-    const works = reserve(cluster.demand).works.map((work) =>
+    const works = reserve(described.demand).works.map((work) =>
       work.resource === 'cpu' && role !== 'pd'
         ? { ...work, limit: work.limit * cpuShare }
-        : withGuessedSessions(work, cluster.demand),
+        : withGuessedSessions(work, described.demand),
     );
-    const demand = { ...cluster.demand, works };
+    const demand = { ...described.demand, works };
     const outlook = { month: wish.options.horizon, end: 'mid' } as const;
     const pdOverload = runsPd ? pdTimestampProblem(demand, outlook.month) : undefined;
     if (pdOverload !== undefined)
       return { count: Number.POSITIVE_INFINITY, reason: pdOverload, cause: 'load' };
     const countedComponent = this.isOnS3 ? 'tiflash-compute' : role;
-    const counter = countersOf(cluster, demand).find(({ component }) => component === countedComponent);
+    const counter = countersOf(described, demand).find(({ component }) => component === countedComponent);
     const smallest = counter?.smallest(outlook);
     if (smallest?.isAccepted === false) return { count: Number.POSITIVE_INFINITY };
-    const fleet = smallest?.fleet ?? placedFleetOf(cluster);
+    const fleet = smallest?.fleet ?? placedFleetOf(described);
     const demandOfRole = (wholeDemand: Demand): Demand => ({
       ...wholeDemand,
       works: wholeDemand.works.filter(
@@ -345,7 +345,7 @@ export class MachineSearch {
       Math.ceil((counter?.count(outlook) ?? 0) / nodesPerMachineOf(wish, role, hardware));
     const excess = (otherReserve: Reserve) =>
       cached(excessCache(fleet, `${outlook.month}`), otherReserve, () => {
-        const [worst] = shortfallsOf(fleet, otherReserve(demandOfRole(cluster.demand)), outlook.month);
+        const [worst] = shortfallsOf(fleet, otherReserve(demandOfRole(described.demand)), outlook.month);
         return worst === undefined ? 0 : worst.use / worst.limit;
       });
     const diskWork = role === 'tikv' ? diskWorkOf(demand, role) : undefined;

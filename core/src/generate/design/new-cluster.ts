@@ -196,7 +196,7 @@ function unlessPending(
   pools: readonly NodePool[] | undefined,
 ): (Accepted & Pick<FoundDesign, 'undecidedStart'>) | Refused {
   if (pools === undefined || 'cause' in verdict) return verdict;
-  const cluster = onPools(pools, verdict.cluster.source.cluster);
+  const cluster = onPools(pools, verdict.described.source.cluster);
   const [pending] = pendingPodsOf(cluster);
   return pending
     ? { cause: 'other', reason: message(messages.pending, { name: pending.set.name }) }
@@ -325,11 +325,11 @@ function toFoundDesign(
     ],
     design: {
       replicas,
-      ...designCostsOf(wish, accepted.cluster, nodes, hasPrices(wish)),
+      ...designCostsOf(wish, accepted.described, nodes, hasPrices(wish)),
       ...(pools && { pools }),
       survives: survivedLevelOf(wish),
       limit: accepted.size.bottleneck,
-      leaders: leadersOf(accepted.files, accepted.cluster),
+      leaders: leadersOf(accepted.files, accepted.described),
     },
   };
 }

@@ -77,9 +77,9 @@ export function risksOf(wish: Wish, found: FoundDesign): Message[] {
 /** Returns the sentence on a low chance of lasting, or none. */
 export function shortRiskOf(wish: Wish, found: FoundDesign): Message[] {
   const { horizon } = wish.options;
-  const likelihood = likelihoodOf(wish, found.cluster);
+  const likelihood = likelihoodOf(wish, found.described);
   const shortages =
-    likelihood < recommendedShare ? shortagesOf(found.cluster, horizon, wish.costs).slice(0, 1) : [];
+    likelihood < recommendedShare ? shortagesOf(found.described, horizon, wish.costs).slice(0, 1) : [];
   return shortages.map(({ component, resource }) =>
     message(messages.short, {
       share: printLikelihood(likelihood),
@@ -93,7 +93,7 @@ export function shortRiskOf(wish: Wish, found: FoundDesign): Message[] {
 /** Returns further reasons why the verdict is not `ok`, beyond those of `risksOf`, each with its condition. */
 export function doubtsOf({
   size: { outcome },
-  cluster,
+  described,
   findings,
   undecidedStart,
 }: FoundDesign): { readonly what: ConditionName; readonly texts: readonly Message[] }[] {
@@ -111,9 +111,9 @@ export function doubtsOf({
       'pd-regions',
       ...findings
         .filter(isAboutRegionLimit)
-        .flatMap((finding) => [finding.message, ...largerRegionsAdvice(cluster.demand)]),
+        .flatMap((finding) => [finding.message, ...largerRegionsAdvice(described.demand)]),
     ),
-    ...(cluster.demand.subject.workload.knowsQueries ? [] : doubt('workload', message(messages.noQps))),
+    ...(described.demand.subject.workload.knowsQueries ? [] : doubt('workload', message(messages.noQps))),
     ...(findings.some(({ severity }) => severity === 'warning')
       ? doubt('files', message(messages.earlierWarnings))
       : []),
@@ -137,23 +137,23 @@ export function designOutcome(
   simulationProblem?: Message,
   isRecommended = false,
 ): AnswerOutcome {
-  const { size, cluster, findings, design, undecidedStart } = found;
+  const { size, described, findings, design, undecidedStart } = found;
   const { language, from: todaysFiles, horizon, onlyCheapest } = wish.options;
   const plainHeadlines = isRecommended && !todaysFiles ? adviceOf(design) : headlinesOf(design, wish);
   const cost = costMessage(design.costPerMonth, design.costUnit);
   const pricedHeadlines = plainHeadlines.map((headline) => message(messages.priced, { headline, cost }));
   const headlines =
     design.costUnit === 'USD' && !todaysFiles ? [...pricedHeadlines, ...plainHeadlines] : plainHeadlines;
-  const { knowsQueries } = cluster.demand.subject.workload;
+  const { knowsQueries } = described.demand.subject.workload;
   // Returns a warning if the condition is true. Its headlines default to those of the design.
   const warningIf = (condition: boolean, ...warningHeadlines: Message[]) =>
     condition
       ? trouble('warning', ...(warningHeadlines.length > 0 ? warningHeadlines : headlines))
       : undefined;
-  const likelihood = likelihoodOf(wish, cluster);
+  const likelihood = likelihoodOf(wish, described);
   const nodes = nodesOf(design, 'count');
   const unlikelyHeadlines = (
-    changesOverTime(cluster.demand.forecast) ? messages.unlikelyToLast : messages.unlikelyToCarry
+    changesOverTime(described.demand.forecast) ? messages.unlikelyToLast : messages.unlikelyToCarry
   ).map((template) => message(template, { nodes, share: printLikelihood(likelihood), horizon }));
   // The headlines for machines that are not fit for production. The wording is milder if the user accepts such
   // machines, for example for a test cluster.

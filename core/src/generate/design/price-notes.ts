@@ -86,9 +86,12 @@ interface Note {
 /** Returns what a buyer should know about the cloud's machines in a design, and about a price that is missing. */
 export function catalogueNotes(
   wish: Wish,
-  { design, cluster }: { readonly design: Pick<Design, 'nodes' | 'costUnit'>; readonly cluster: Description },
+  {
+    design,
+    described,
+  }: { readonly design: Pick<Design, 'nodes' | 'costUnit'>; readonly described: Description },
 ): Note[] {
-  const unpriced = design.costUnit === 'USD' ? cloudWithoutTrafficPrice(wish, cluster) : undefined;
+  const unpriced = design.costUnit === 'USD' ? cloudWithoutTrafficPrice(wish, described) : undefined;
   const missing: Note[] = unpriced
     ? [{ id: 'traffic-left-out', rank: 'vital', text: message(messages.noTraffic, { cloud: unpriced }) }]
     : [];

@@ -80,9 +80,9 @@ export class Proposer {
     let lowestMs = Number.POSITIVE_INFINITY;
     const latencyProblemOf = (candidate: Candidate | undefined) => {
       if (candidate === undefined || wish.plan.objectives.p99 === undefined) return undefined;
-      const cluster = describeCandidate(wish, candidate);
-      lowestMs = Math.min(lowestMs, modelledLatency(cluster).p99?.mid ?? lowestMs);
-      return latencyProblem(cluster);
+      const described = describeCandidate(wish, candidate);
+      lowestMs = Math.min(lowestMs, modelledLatency(described).p99?.mid ?? lowestMs);
+      return latencyProblem(described);
     };
     const missedLatency = latencyProblemOf(atFullLimit);
     const cheapest = (triedStep: number) => this.cheapest(triedStep);

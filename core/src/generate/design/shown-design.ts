@@ -47,11 +47,11 @@ export function* judgementOf(
 ): Steps<Judgement> {
   const { language, horizon } = wish.options;
   const renderText = (one: Message) => render(one, language);
-  const { design, cluster, findings } = found;
+  const { design, described, findings } = found;
   const outcome = designOutcome(
     wish,
     found,
-    (yield* simulatingWorst(cluster, wish)).problem,
+    (yield* simulatingWorst(described, wish)).problem,
     found === recommended,
   );
   const { reason, ...remarks } = designRemarks(wish, found, outcome, options, found === recommended);
@@ -60,7 +60,7 @@ export function* judgementOf(
     ...remarks,
     assumptions: [
       ...billAssumptions(found).map(renderText),
-      ...new Set(sizeAssumptions(cluster, horizon).map(renderText)),
+      ...new Set(sizeAssumptions(described, horizon).map(renderText)),
       ...(design.costUnit === 'relative' ? [renderText(message(costPoints))] : []),
       renderText(message(messages.futures, { count: futureCount, share: printLikelihood(recommendedShare) })),
       ...new Set(
@@ -79,44 +79,44 @@ export function* designOf(
   found: FoundDesign,
 ): Steps<Design> {
   const { language, horizon, isBrief } = wish.options;
-  const { design, cluster } = found;
-  const worst: WorstFailure = isBrief ? { simulated: null } : yield* simulatingWorst(cluster, wish);
+  const { design, described } = found;
+  const worst: WorstFailure = isBrief ? { simulated: null } : yield* simulatingWorst(described, wish);
   const yearly = isBrief ? undefined : yield* yearOf(found);
   const purchases = isBrief ? [] : yield* purchasesOf(wish, found, search);
   const known = {
     name,
     ...design,
-    ...applicationWaitsOf(cluster, language),
+    ...applicationWaitsOf(described, language),
     simulated: worst.simulated,
     ...(yearly && { yearly: rendered<Yearly>(yearly, language) }),
     isForProduction: gradeProblemsOf(wish, found).length === 0,
-    ...disksOf(cluster),
+    ...disksOf(described),
     ...(!isBrief && (yield* firstLoadOf(wish, found, purchases))),
     ...repairOf(found),
-    ...computeCacheOf(cluster, horizon),
+    ...computeCacheOf(described, horizon),
   };
   const costly = lazyFields({
-    holds: () => holdingShareOf(cluster, horizon),
-    holdsAtAssumedCost: () => holdingShareOf(cluster, horizon, 'assumed'),
-    shortages: () => shortagesOf(cluster, horizon),
+    holds: () => holdingShareOf(described, horizon),
+    holdsAtAssumedCost: () => holdingShareOf(described, horizon, 'assumed'),
+    shortages: () => shortagesOf(described, horizon),
     risks: () => {
       const risks = [...(worst.problem ? [worst.problem] : []), ...risksOf(wish, found)];
       return [...new Set(risks.map((risk) => render(risk, language)))];
     },
-    runsOut: () => firstShortageOf(cluster, horizon),
-    durations: () => durationsOf(cluster, horizon),
+    runsOut: () => firstShortageOf(described, horizon),
+    durations: () => durationsOf(described, horizon),
   });
   return isBrief ? withFields({ ...known, purchases }, costly) : { ...known, ...costly, purchases };
 }
 
 /** Returns how much of TiFlash's data in S3 the Compute Nodes can cache in month `horizon`, by the middle estimates. */
-function computeCacheOf(cluster: Description, horizon: number): Pick<Design, 'computeCache'> {
-  const { subject, sheet, growing } = cluster.demand;
+function computeCacheOf(described: Description, horizon: number): Pick<Design, 'computeCache'> {
+  const { subject, sheet, growing } = described.demand;
   if (!isDisaggregated(subject.cluster)) return {};
   // The formulas use today's data size, so growth is modelled by shrinking the caches in proportion.
   const scaledCacheBytes = (sheet.value('compute_caches')?.mid ?? 0) / growing.data(horizon, 'mid');
   const horizonSheet = sheet.with([
-    ...hotDataInputs(cluster),
+    ...hotDataInputs(described),
     ['compute_caches', givenValue(scaledCacheBytes, sources.atHorizon)],
   ]);
   const share = horizonSheet.value('tiflash_cache_share')?.mid;

@@ -68,7 +68,7 @@ export function* designSharedCluster(wish: Wish): Steps<FoundDesign | undefined>
       machine,
       count,
     );
-    const missed = found && wish.odds ? futureCount * (1 - likelihoodOf(wish, found.cluster)) : 0;
+    const missed = found && wish.odds ? futureCount * (1 - likelihoodOf(wish, found.described)) : 0;
     if (found && missed <= (wish.odds?.misses ?? 0))
       return overBudget(wish, found.design.costPerMonth) ? undefined : found;
     tooSmall.push({ machine, count });
@@ -149,8 +149,8 @@ export function* testClusterOffer(wish: Wish, recommended: FoundDesign): Steps<M
 }
 
 /** Returns true if a design is cheaper than the recommended one, and likely to last. */
-function isCheaper(wish: Wish, { design, cluster }: FoundDesign, recommended: FoundDesign): boolean {
+function isCheaper(wish: Wish, { design, described }: FoundDesign, recommended: FoundDesign): boolean {
   return (
-    design.costPerMonth < recommended.design.costPerMonth && likelihoodOf(wish, cluster) >= recommendedShare
+    design.costPerMonth < recommended.design.costPerMonth && likelihoodOf(wish, described) >= recommendedShare
   );
 }

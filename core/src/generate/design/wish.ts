@@ -176,8 +176,8 @@ export function readWish(file: InputFile | undefined, options: DesignOptions): R
 }
 
 /** Returns the fraction of the futures in which a cluster is enough for the wish's horizon, at the wish's `costs`. */
-export function likelihoodOf({ options, costs }: Wish, cluster: Description): number {
-  return holdingShareOf(cluster, options.horizon, costs);
+export function likelihoodOf({ options, costs }: Wish, described: Description): number {
+  return holdingShareOf(described, options.horizon, costs);
 }
 
 /** Applies `changes` to the wish's plan. Keeps the machines, but decides again which list prices the plan needs. */

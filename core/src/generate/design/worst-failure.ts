@@ -34,9 +34,9 @@ const simulations = new WeakMap<Description, WorstFailure>();
  * Simulates the failure with the slowest recovery if the plan has `objectives.rto`, and otherwise the loss of the
  * largest failure domain.
  */
-export function* simulatingWorst(cluster: Description, wish: Wish): Steps<WorstFailure> {
-  const worst = simulations.get(cluster) ?? (yield* withoutProgress(simulatingAnew(cluster, wish)));
-  simulations.set(cluster, worst);
+export function* simulatingWorst(described: Description, wish: Wish): Steps<WorstFailure> {
+  const worst = simulations.get(described) ?? (yield* withoutProgress(simulatingAnew(described, wish)));
+  simulations.set(described, worst);
   return worst;
 }
 
@@ -45,13 +45,13 @@ export function withoutProgress<T>(steps: Generator<unknown, T>): Steps<T> {
   return mapProgress(steps, () => undefined);
 }
 
-function* simulatingAnew(cluster: Description, wish: Wish): Generator<unknown, WorstFailure> {
-  const [rto] = wish.plan.objectives.rto ? yield* judgingObjectives(cluster, 0, { only: ['rto'] }) : [];
-  const failure = rto?.failure ?? largestDomain(cluster, survivalOf(wish));
+function* simulatingAnew(described: Description, wish: Wish): Generator<unknown, WorstFailure> {
+  const [rto] = wish.plan.objectives.rto ? yield* judgingObjectives(described, 0, { only: ['rto'] }) : [];
+  const failure = rto?.failure ?? largestDomain(described, survivalOf(wish));
   if (failure === undefined) return { simulated: null };
   const { language } = wish.options;
   const options = { fail: failure, how: 'crash', untilMs: simulationLengthMs, seed: 1, language } as const;
-  const run = yield* simulating(cluster, options);
+  const run = yield* simulating(described, options);
   if (!run.ok) return { simulated: null, problem: run.problem };
   const { verdict, client } = run.result;
   const { longestMs: downtimeMs, recoveredMs } = client;
@@ -61,8 +61,8 @@ function* simulatingAnew(cluster: Description, wish: Wish): Generator<unknown, W
 }
 
 /** Returns the path of the failure domain with the most stores, on the level whose loss must be survived. */
-function largestDomain(cluster: Description, { value, unit }: SurviveLevel): string | undefined {
-  const question = unit === 'nothing' ? undefined : safetyQuestion(cluster, { require: value });
+function largestDomain(described: Description, { value, unit }: SurviveLevel): string | undefined {
+  const question = unit === 'nothing' ? undefined : safetyQuestion(described, { require: value });
   if (!question?.ok) return undefined;
   // Among domains with equally many stores, the one with more PD and TiDB nodes is chosen.
   const otherNodeCount = ({ pd, tidb }: FailureDomain) => pd.length + tidb.length;

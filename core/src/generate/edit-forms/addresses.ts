@@ -12,7 +12,7 @@ import type { Proposal } from '../../workspace/proposal/proposal';
 import { isAddress } from '../../workspace/rename/machine';
 import { addressDoubts } from '../reshape/caveats';
 import { locationOf, machinesOf, placeLevelsOf, storesOf } from '../reshape/locations';
-import { described } from '../reshape/steps';
+import { descriptionOf } from '../reshape/steps';
 import { readAddressList } from './address-list';
 import { type EditForm, type Filled, plain, stepFor } from './edit-form';
 
@@ -45,12 +45,12 @@ interface NewMachine {
 
 /** Returns the form with a field for each stand-in that the proposal adds, in the order of the file. */
 export function addressesForm(proposal: Proposal): EditForm {
-  const cluster = described(proposal);
-  const [levels, old] = [placeLevelsOf(cluster), standInsOf(proposal.today.cluster)];
-  const added = cluster.nodes.filter(
+  const described = descriptionOf(proposal);
+  const [levels, old] = [placeLevelsOf(described), standInsOf(proposal.today.cluster)];
+  const added = described.nodes.filter(
     ({ machineName }) => isStandIn(machineName) && !old.includes(machineName),
   );
-  const machines = inFileOrder(cluster, added).map((nodes): NewMachine => {
+  const machines = inFileOrder(described, added).map((nodes): NewMachine => {
     const place = Object.values<string>(Object.assign({}, ...nodes.map((node) => locationOf(node, levels))));
     const roles = [...new Set(nodes.map(({ role }) => roleName(role)))];
     const label = [roles.join(' + '), place.join(' / ')].filter(Boolean).join(' · ');
@@ -91,10 +91,10 @@ export function addressesForm(proposal: Proposal): EditForm {
  * Returns the machines of some nodes role by role, as the file has them. `add` appends its machines site by site in the
  * order of the alphabet. Such blocks take the order in which the file first names their sites, as a user's list does.
  */
-function inFileOrder(cluster: Description, nodes: readonly Node[]) {
-  const levels = placeLevelsOf(cluster).filter((level, index) => index === 0 || !isWithinZone(level));
+function inFileOrder(described: Description, nodes: readonly Node[]) {
+  const levels = placeLevelsOf(described).filter((level, index) => index === 0 || !isWithinZone(level));
   const siteOf = (node: Node) => JSON.stringify(locationOf(node, levels)).toLowerCase();
-  const sites = [...new Set([...storesOf(cluster), ...nodes].map(siteOf))];
+  const sites = [...new Set([...storesOf(described), ...nodes].map(siteOf))];
   return [...groupBy(machinesOf(nodes), ([{ role }]) => role).values()].flatMap((machines) => {
     const blocks = groupBy(machines, ([node]) => siteOf(node));
     const isInBlocks = [...blocks.values()].flat().every((machine, index) => machine === machines[index]);

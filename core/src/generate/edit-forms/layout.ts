@@ -12,7 +12,7 @@ import { farByTimeouts } from '../reshape/layouts/settings';
 import { siteLevelsOf, storesHaveNoSite, valueCount } from '../reshape/layouts/site-levels';
 import { machinesOf } from '../reshape/locations';
 import { dealtOut } from '../reshape/place';
-import { described } from '../reshape/steps';
+import { descriptionOf } from '../reshape/steps';
 import {
   type EditField,
   type EditForm,
@@ -45,9 +45,9 @@ const siteNames = ['z1', 'z2', 'z3'];
 export function layoutForm(proposal: Proposal, key: string): EditForm | undefined {
   const name = layoutNames.find((one) => one === key);
   if (name === undefined) return undefined;
-  const [layout, cluster] = [namedLayouts[name], described(proposal)];
-  const count = machinesOf(cluster.nodes).length;
-  const hasNoSite = storesHaveNoSite(cluster);
+  const [layout, described] = [namedLayouts[name], descriptionOf(proposal)];
+  const count = machinesOf(described.nodes).length;
+  const hasNoSite = storesHaveNoSite(described);
   const where: EditField | undefined =
     hasNoSite && count >= 3
       ? {
@@ -62,14 +62,14 @@ export function layoutForm(proposal: Proposal, key: string): EditForm | undefine
       : undefined;
   const far = layout.hasFarCity && !hasNoSite ? farField(proposal, layout) : undefined;
   const trip = layout.regions.length > 1 ? roundTrip(proposal, 'region') : undefined;
-  const sorting = where ? sortingFields(cluster, layout) : [];
-  const { region = '', zone: level = 'zone' } = siteLevelsOf(cluster, layout);
+  const sorting = where ? sortingFields(described, layout) : [];
+  const { region = '', zone: level = 'zone' } = siteLevelsOf(described, layout);
   // Today's cluster is not asked to survive the loss of its only city, so the proposal is not either.
   const objective =
-    layout.hasFarCity && (where || !hasNoSite) && valueCount(cluster, region) < 2
+    layout.hasFarCity && (where || !hasNoSite) && valueCount(described, region) < 2
       ? zoneObjectiveEdits(proposal, level)
       : [];
-  const unplaced = hasNoSite || cluster.isKubernetes ? [] : unplacedFields(cluster, level);
+  const unplaced = hasNoSite || described.isKubernetes ? [] : unplacedFields(described, level);
   const application = layout.level === 'region' ? applicationField(proposal, level, hasNoSite) : undefined;
   const placeOf = (zones: readonly string[]) => {
     const regions = zones.map((zone) => exampleRegions[siteNames.indexOf(zone)]);
@@ -112,10 +112,10 @@ export function layoutForm(proposal: Proposal, key: string): EditForm | undefine
 
 /** Offers the cities if there are several, and otherwise the zones. Only raised election timeouts choose one in advance. */
 function farField(proposal: Proposal, layout: NamedLayout): EditField {
-  const cluster = described(proposal);
-  const { region = '', zone = 'zone' } = siteLevelsOf(cluster, layout);
+  const described = descriptionOf(proposal);
+  const { region = '', zone = 'zone' } = siteLevelsOf(described, layout);
   const optionsOn = (level: string) =>
-    nameOptions(cluster.nodes.flatMap((node) => domainOf(node, level) ?? []));
+    nameOptions(described.nodes.flatMap((node) => domainOf(node, level) ?? []));
   const level = optionsOn(region).length > 1 ? region : zone;
   const options = optionsOn(level).length > 1 ? optionsOn(level) : [];
   const value = (options.length > 0 && farByTimeouts(proposal, level)) || '';
@@ -127,7 +127,7 @@ function applicationField(proposal: Proposal, level: string, hasNoSite: boolean)
   const value = writtenAt(proposal.plan, 'workload.zone');
   const zones = hasNoSite
     ? siteNames
-    : described(proposal).nodes.flatMap((node) => domainOf(node, level) ?? []);
+    : descriptionOf(proposal).nodes.flatMap((node) => domainOf(node, level) ?? []);
   const options = nameOptions([value, ...zones].filter(Boolean));
   return { id: 'application', label: message(messages.application), value, placeholder: notGiven, options };
 }

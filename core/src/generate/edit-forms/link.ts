@@ -9,7 +9,7 @@ import { type Link, linkName } from '../../model/network/links';
 import type { Network } from '../../model/network/network';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { writtenAt } from '../plan/field';
-import { described } from '../reshape/steps';
+import { descriptionOf } from '../reshape/steps';
 import { type EditField, type EditForm, type FormStep, plain, stepFor, type Typed } from './edit-form';
 import { notGiven } from './hardware-fields';
 
@@ -50,7 +50,7 @@ export function roundTrip({ plan }: Proposal, level: 'zone' | 'region') {
 
 /** Returns the form of a link such as `east:west`. */
 export function linkForm(proposal: Proposal, name: string): EditForm | undefined {
-  const { network } = described(proposal);
+  const { network } = descriptionOf(proposal);
   const named = linkNamed(network, name);
   if (!named.ok) return undefined;
   const link = named.result;

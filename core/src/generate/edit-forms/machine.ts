@@ -12,7 +12,7 @@ import { nodesOfDomain } from '../reshape/machines';
 import { machinesToPlace } from '../reshape/menu/choices';
 import { withCohosted } from '../reshape/named-machines';
 import { hardwareKeys } from '../reshape/new-hardware';
-import { described } from '../reshape/steps';
+import { descriptionOf } from '../reshape/steps';
 import { addressProblem } from './addresses';
 import {
   type EditField,
@@ -48,7 +48,7 @@ export function machineForm(proposal: Proposal, domain: string): EditForm | unde
   const nodes = withCohosted(proposal, [node]);
   const isWhole = nodes.length === named.result.length;
   const isNew = proposal.today.cluster.instances.every((one) => machineOf(one) !== address);
-  const places = placeFields(described(proposal), nodes);
+  const places = placeFields(descriptionOf(proposal), nodes);
   const levels = places.map(({ id }) => id);
   const placing = (typed: Typed, start: string): FormStep[] => {
     const field = levels.findLast((level) => typed[level] !== undefined);
@@ -103,11 +103,11 @@ export function machineForm(proposal: Proposal, domain: string): EditForm | unde
 }
 
 /** Returns a field for each level above the machine. A place that is only guessed from the subnet stays empty. */
-function placeFields(cluster: Description, machine: readonly Node[]): EditField[] {
-  const levels = placeLevelsOf(cluster);
+function placeFields(described: Description, machine: readonly Node[]): EditField[] {
+  const levels = placeLevelsOf(described);
   return (levels.length > 0 ? levels : ['zone']).map((level) => {
     const valuesOf = (nodes: readonly Node[]) => nodes.flatMap((node) => domainOf(node, level) ?? []);
-    const names = valuesOf(cluster.nodes);
+    const names = valuesOf(described.nodes);
     return {
       id: level,
       label: levelLabel(level),

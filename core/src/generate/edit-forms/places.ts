@@ -9,7 +9,7 @@ import type { Proposal } from '../../workspace/proposal/proposal';
 import { writtenAt } from '../plan/field';
 import { columnLevelOf, locationOf, machinesOf } from '../reshape/locations';
 import { itemsOf } from '../reshape/operands';
-import { described } from '../reshape/steps';
+import { descriptionOf } from '../reshape/steps';
 import {
   type EditField,
   type EditForm,
@@ -42,7 +42,7 @@ const setting = (stepsOf: FormSubmit['stepsOf']) => [{ id: 'set', label: message
 
 /** Returns the form of a place such as `zone=z1/rack=r2`. */
 export function placeForm(proposal: Proposal, path: string): EditForm | undefined {
-  const { kind: level, value: name } = splitPath(path, described(proposal).levels).at(-1) ?? {};
+  const { kind: level, value: name } = splitPath(path, descriptionOf(proposal).levels).at(-1) ?? {};
   if (level === undefined || name === undefined) return undefined;
   const stepsOf = (typed: Typed) => stepFor(typed, 'name', (text) => `rename ${level}=${name} ${text}`);
   return {
@@ -59,20 +59,20 @@ export function placeForm(proposal: Proposal, path: string): EditForm | undefine
 
 /** Returns the form that gives zones to all machines that the picture has in none. */
 export function unplacedForm(proposal: Proposal): EditForm | undefined {
-  const cluster = described(proposal);
-  const level = columnLevelOf(cluster) ?? 'zone';
-  const unplaced = machinesOf(cluster.nodes)
+  const described = descriptionOf(proposal);
+  const level = columnLevelOf(described) ?? 'zone';
+  const unplaced = machinesOf(described.nodes)
     .filter((nodes) => nodes.every((node) => locationOf(node, [level])[level] === undefined))
     .flat();
   if (unplaced.length === 0) return undefined;
-  const byRole = groupBy(cluster.nodes, ({ role }) => role);
+  const byRole = groupBy(described.nodes, ({ role }) => role);
   const operands = [...groupBy(unplaced, ({ role }) => role)].flatMap(([role, nodes]) =>
     nodes.length === byRole.get(role)?.length
       ? role
       : nodes.map(({ machineName }) => `machine=${machineName}`),
   );
-  const machines = unplaced.length === cluster.nodes.length ? 'all' : [...new Set(operands)].join();
-  const known = [...new Set(cluster.nodes.flatMap((node) => domainOf(node, level) ?? []))];
+  const machines = unplaced.length === described.nodes.length ? 'all' : [...new Set(operands)].join();
+  const known = [...new Set(described.nodes.flatMap((node) => domainOf(node, level) ?? []))];
   const field: EditField = {
     id: 'zones',
     label: message(messages.zones),
@@ -95,7 +95,7 @@ export function unplacedForm(proposal: Proposal): EditForm | undefined {
 
 export function applicationForm(proposal: Proposal): EditForm {
   const value = writtenAt(proposal.plan, 'workload.zone');
-  const names = [value, ...described(proposal).network.sites.all.map(({ name }) => name)].filter(Boolean);
+  const names = [value, ...descriptionOf(proposal).network.sites.all.map(({ name }) => name)].filter(Boolean);
   return {
     title: message(messages.application),
     question: message(messages.runs),

@@ -131,14 +131,14 @@ function machinesFor(wishes: StarterRequirements): number | undefined {
  */
 function diskBytesFor(wishes: StarterRequirements): number | undefined {
   const isEnough = (diskBytes: number, end: End) => {
-    const cluster = describeWritten(filesFor(wishes, defaultTopologyNames.tiup, diskBytes, 'en'));
+    const described = describeWritten(filesFor(wishes, defaultTopologyNames.tiup, diskBytes, 'en'));
     // Ignore a limit unless adding nodes would help. For the high estimate, check only disk space.
     const isRelevant = (usage: Usage) =>
       needsNodes(usage) && (end === 'mid' || usage.resource === 'disk-space');
     return (
-      !exceedsAnyLimit(placedFleetOf(cluster), cluster.demand, { month: 0, end }, isRelevant) &&
+      !exceedsAnyLimit(placedFleetOf(described), described.demand, { month: 0, end }, isRelevant) &&
       // `after.repair` is set if PD could not rebuild the copies after a loss that the cluster must survive.
-      wantedLosses(cluster, 'formulas').every(({ losses }) =>
+      wantedLosses(described, 'formulas').every(({ losses }) =>
         losses.every(({ after }) => after.repair === undefined),
       )
     );

@@ -102,12 +102,12 @@ export function leaderRulesText(cluster: RuledCluster, places: LeaderPlaces): st
 }
 
 /** Returns the script that saves the rules of the cluster, and gives each PD member the priority that they imply. */
-export function leaderScriptText(cluster: Description, language: Language): string {
+export function leaderScriptText(described: Description, language: Language): string {
   // The addresses in the files may be examples, so the script asks for PD's.
-  const access = { ...commandTargetOf(cluster, []), pdAddress: '', version: cluster.version };
-  const priorities = leaderPrioritiesOf(cluster, cluster.rules);
+  const access = { ...commandTargetOf(described, []), pdAddress: '', version: described.version };
+  const priorities = leaderPrioritiesOf(described, described.rules);
   const asksForNames = [...priorities.values()].includes(undefined);
-  const members = cluster.isKubernetes ? [] : cluster.nodes.filter(({ role }) => role === 'pd');
+  const members = described.isKubernetes ? [] : described.nodes.filter(({ role }) => role === 'pd');
   const actions = [
     ...members.map((member) => setLeaderPriority(member.name, priorities.get(member) ?? leaderPriority.none)),
     ...(asksForNames ? [setLeaderPriority(undefined, leaderPriority.besideLeaders)] : []),

@@ -69,8 +69,8 @@ export function chipsOf(planned: PlannedCluster, language: Language): Chip[] {
   const openQuestions = new Map(
     allQuestions(planned, {}).flatMap((question) => (question.isOpen ? [[question.id, question]] : [])),
   );
-  const cluster = describeCluster(planned.cluster, planned.plan);
-  return rowsOf(cluster).flatMap(([key, label, topics, settles = []]) => {
+  const described = describeCluster(planned.cluster, planned.plan);
+  return rowsOf(described).flatMap(([key, label, topics, settles = []]) => {
     // The chip for guessed zones asks no question: a click confirms the guess.
     const isGuess = label?.template === messages.bySubnet;
     const title = isGuess ? messages.confirm : openQuestions.get(key)?.title;
@@ -95,8 +95,8 @@ export function confirmedZones(
 }
 
 /** Returns a row for each key that can have a chip. Its label says what is assumed while the key is missing. */
-function rowsOf(cluster: Description): ChipRow[] {
-  const { sheet, subject } = cluster.demand;
+function rowsOf(described: Description): ChipRow[] {
+  const { sheet, subject } = described.demand;
   const { knowsData, knowsQueries } = subject.workload;
   const middleValue = (name: string) => sheet.value(name)?.mid ?? 0;
   const shareArgs = (name: string) => ({ share: printShare(middleValue(name)) });
@@ -110,13 +110,13 @@ function rowsOf(cluster: Description): ChipRow[] {
   return [
     [
       'hosts',
-      message(guessedMachines(cluster.nodes).length > 0 ? messages.bySubnet : messages.hosts),
+      message(guessedMachines(described.nodes).length > 0 ? messages.bySubnet : messages.hosts),
       capacityAndFailures,
     ],
     ['sites', message(messages.sites), capacityAndFailures],
     [
       'workload.data',
-      knowsData ? undefined : message(messages.data, { share: printShare(assumedFillOf(cluster)) }),
+      knowsData ? undefined : message(messages.data, { share: printShare(assumedFillOf(described)) }),
       capacityAndFailures,
       ['workload'],
     ],
@@ -128,7 +128,7 @@ function rowsOf(cluster: Description): ChipRow[] {
       capacityAndWrites,
     ],
     ['workload.reads', message(messages.reads, shareArgs('read_share')), capacityAndWrites],
-    ...hardwareRows(cluster),
+    ...hardwareRows(described),
     ['objectives.headroom', message(messages.headroom, shareArgs('headroom')), ['capacity']],
     ['workload.hotData', message(messages.hot), ['capacity']],
     [

@@ -60,17 +60,17 @@ interface EstimateQuestion extends Partial<Pick<PlanQuestion, 'entries'>> {
   readonly isOpen: boolean;
 }
 
-export function estimateQuestions(cluster: Description): PlanQuestion[] {
+export function estimateQuestions(described: Description): PlanQuestion[] {
   return [
-    ...dataQuestions(cluster),
-    ...queryQuestions(cluster),
-    ...cpuQuestions(cluster),
+    ...dataQuestions(described),
+    ...queryQuestions(described),
+    ...cpuQuestions(described),
     ...measuredNodesQuestions,
-    ...latencyQuestions(cluster),
-    ...failureQuestions(cluster),
+    ...latencyQuestions(described),
+    ...failureQuestions(described),
   ].map(({ example, ...question }) =>
     optionalQuestion(
-      { entries: (answer) => typedEntries(cluster, question.id, answer), ...question },
+      { entries: (answer) => typedEntries(described, question.id, answer), ...question },
       example,
     ),
   );

@@ -11,7 +11,7 @@ import type { Proposal } from '../../workspace/proposal/proposal';
 import { kubernetesSize } from '../what-if/sizes';
 import { type Location, nodesIn, readPlace } from './locations';
 import { adding, chosenMachines, podZoneRefusal } from './machines';
-import { changed, described } from './steps';
+import { changed, descriptionOf } from './steps';
 import { alreadyOnS3 } from './tiflash-s3';
 
 const messages = {
@@ -36,7 +36,7 @@ export function add(
   if (isFirst && component === 'tiflash' && cluster.instances.some(({ role }) => role === 'tiflash'))
     return refused(alreadyOnS3);
   const place: Result<Location> =
-    placeText === undefined ? { ok: true, result: {} } : readPlace(described(proposal), placeText);
+    placeText === undefined ? { ok: true, result: {} } : readPlace(descriptionOf(proposal), placeText);
   if (cluster.kubernetes === undefined)
     return place.ok ? adding(chosenMachines(proposal, count, component, place.result))(proposal) : place;
   if (!place.ok) return podZoneRefusal;
@@ -46,7 +46,7 @@ export function add(
   if (placeText === undefined) return after;
   // Pods go to a chosen zone only if a set of Pods is bound to it.
   const countIn = (one: Proposal) =>
-    nodesIn(described(one), place.result).filter((node) => componentOf(node) === component).length;
+    nodesIn(descriptionOf(one), place.result).filter((node) => componentOf(node) === component).length;
   return !after.ok || countIn(after.result) >= countIn(proposal) + count ? after : podZoneRefusal;
 }
 
@@ -69,7 +69,7 @@ function withFirstPods(
     return refused(messages.firstPods, { name: componentNames[component] });
   const { cpuCores, memoryBytes } = shape ?? advisedShapes.physical[component];
   const resources = { cpu: String(cpuCores), memory: kubernetesSize(memoryBytes) };
-  const { shapes } = described(proposal).demand.subject;
+  const { shapes } = descriptionOf(proposal).demand.subject;
   const storage = kubernetesSize(
     shape?.diskBytes ?? shapes.tikv.diskBytes ?? advisedShapes.physical.tiflash.diskBytes,
   );

@@ -12,7 +12,7 @@ import type { Proposal } from '../../workspace/proposal/proposal';
 import { writtenAt } from '../plan/field';
 import { leaderPlacesOf } from './leader-rules';
 import { locationOf, machinesOf, storesOf, zoneLevelOf } from './locations';
-import { described } from './steps';
+import { descriptionOf } from './steps';
 
 const strayAddresses = tr('Some new machines have an address from the subnet of another site.');
 
@@ -95,7 +95,7 @@ function valuesOn(nodes: readonly Node[], level: string): string[] {
 function oldZonesOf(proposal: Proposal, level: string): string[] {
   const stores = storesOf(describeCluster(proposal.today.cluster, proposal.today.plan));
   const ids = new Set(stores.map(({ id }) => id));
-  return valuesOn([...stores, ...storesOf(described(proposal)).filter(({ id }) => ids.has(id))], level);
+  return valuesOn([...stores, ...storesOf(descriptionOf(proposal)).filter(({ id }) => ids.has(id))], level);
 }
 
 /** Asks for the places of the machines that a layout has counted without knowing where they are. */
@@ -103,7 +103,7 @@ function unplacedMachines(proposal: Proposal): Message[] {
   const level = proposal.siteLevel;
   if (level === undefined) return [];
   const { cluster, plan } = proposal.today;
-  const unplaced = machinesOf(described(proposal).nodes)
+  const unplaced = machinesOf(descriptionOf(proposal).nodes)
     .filter((nodes) => valuesOn(nodes, level).length === 0)
     .flat();
   const asked = ['tikv', 'pd', 'tidb', 'tiflash'].flatMap((role) =>
@@ -130,11 +130,11 @@ function unplacedMachines(proposal: Proposal): Message[] {
 function leftInOneZone(proposal: Proposal): Message[] {
   const level = proposal.siteLevel;
   if (level === undefined) return [];
-  const cluster = described(proposal);
+  const described = descriptionOf(proposal);
   return (['tiflash', 'tiproxy', 'ticdc'] as const).flatMap((role) => {
-    const nodes = cluster.nodes.filter((node) => node.role === role);
+    const nodes = described.nodes.filter((node) => node.role === role);
     const [zone, ...others] = new Set(nodes.map((node) => domainOf(node, level)));
-    const target = valuesOn(storesOf(cluster), level).find((name) => name !== zone);
+    const target = valuesOn(storesOf(described), level).find((name) => name !== zone);
     if (!zone || !target || others.length > 0 || machinesOf(nodes).length < 2) return [];
     // A single TiCDC is no failure domain, so its machine is named.
     const domain = role === 'ticdc' ? `machine=${nodes.at(-1)?.machineName}` : `${role}=${nodes.at(-1)?.id}`;
@@ -145,11 +145,11 @@ function leftInOneZone(proposal: Proposal): Message[] {
 
 /** Points to PD if the edits have made a third zone of stores, but one zone still has half of PD's members or more. */
 function zoneWithoutPd(proposal: Proposal): Message[] {
-  const cluster = described(proposal);
-  const level = zoneLevelOf(cluster);
-  if (level === undefined || cluster.isKubernetes || proposal.siteLevel !== undefined) return [];
-  const [zones, oldZones] = [valuesOn(storesOf(cluster), level), oldZonesOf(proposal, level)];
-  const members = cluster.nodes.filter(({ role }) => role === 'pd');
+  const described = descriptionOf(proposal);
+  const level = zoneLevelOf(described);
+  if (level === undefined || described.isKubernetes || proposal.siteLevel !== undefined) return [];
+  const [zones, oldZones] = [valuesOn(storesOf(described), level), oldZonesOf(proposal, level)];
+  const members = described.nodes.filter(({ role }) => role === 'pd');
   const byZone = groupBy(members, (member) => locationOf(member, [level])[level]);
   const zone = zones.find((name) => !oldZones.includes(name) && !byZone.has(name));
   const [crowded, inside = []] = [...byZone].find(([, { length }]) => 2 * length >= members.length) ?? [];

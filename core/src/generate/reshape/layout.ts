@@ -27,7 +27,7 @@ import { contradictsRules, hasOwnRules, leaderPlacesOf, placingLeaders } from '.
 import { withHostLevel } from './levels';
 import { isIn, nodesIn, placeLevelsOf } from './locations';
 import { settingReplicas } from './replicas';
-import { changed, described, inTurn, type Step } from './steps';
+import { changed, descriptionOf, inTurn, type Step } from './steps';
 
 const messages = {
   noFarCity: tr('Only two cities have a far site. Write `layout two-cities far={far}`, or leave out far=.'),
@@ -68,7 +68,7 @@ export function parseLayout(words: readonly string[]): Result<LayoutEdit> | unde
 export function layout(proposal: Proposal, edit: LayoutEdit): Result<Proposal> {
   if (hasOwnRules(proposal)) return contradictsRules;
   const named = namedLayouts[edit.name];
-  const { region, zone = '' } = siteLevelsOf(described(proposal), named);
+  const { region, zone = '' } = siteLevelsOf(descriptionOf(proposal), named);
   const far = edit.far ?? (named.hasFarCity ? farByTimeouts(proposal, region ?? zone) : undefined);
   return inTurn(
     withHostLevel,
@@ -82,8 +82,8 @@ export function layout(proposal: Proposal, edit: LayoutEdit): Result<Proposal> {
 /** Returns the step that chooses and fills the sites, and tells PD where the copies and the leaders go. */
 function rearranging(named: NamedLayout, farName: string | undefined): Step {
   return (proposal) => {
-    const cluster = described(proposal);
-    const levels = siteLevelsOf(cluster, named);
+    const described = descriptionOf(proposal);
+    const levels = siteLevelsOf(described, named);
     const sites = sitesOf(proposal, named, levels, farName);
     const { region = '', zone = '' } = levels;
     const farCity = sites.find(({ isFar }) => isFar)?.place[region];
@@ -91,7 +91,7 @@ function rearranging(named: NamedLayout, farName: string | undefined): Step {
     if (
       leader &&
       farCity &&
-      nodesIn({ nodes: nodesIn(cluster, { [region]: farCity }) }, { [leader.key]: leader.value }).length > 0
+      nodesIn({ nodes: nodesIn(described, { [region]: farCity }) }, { [leader.key]: leader.value }).length > 0
     )
       return refused(messages.farLeaders, {
         place: leader.value,
@@ -100,7 +100,7 @@ function rearranging(named: NamedLayout, farName: string | undefined): Step {
     const oldCopies = proposal.cluster.replication.maxReplicas.value;
     const copies = copiesIn(named, oldCopies);
     const siteLevel = levels[named.level] ?? '';
-    const machineLevel = cluster.levels[placeLevelsOf(cluster).length] ?? '';
+    const machineLevel = described.levels[placeLevelsOf(described).length] ?? '';
     return inTurn(
       fillingSites(sites, oldCopies, copies),
       settingReplicas(copies),
@@ -149,7 +149,7 @@ export const withOrderedNodes: Step = (start) => {
   let addsDisks = false;
   for (let round = 0; round < maxOrders; round++) {
     const running = proposal.today.cluster.running ? proposalBetween(proposal.today, proposal) : proposal;
-    const orders = ordersOf(described(running)).filter(
+    const orders = ordersOf(descriptionOf(running)).filter(
       ({ short, costsQuorum, add }) => short && !costsQuorum && add.length > 0,
     );
     const edits = orders.length === 0 ? undefined : orderEdits(proposal, orders);
@@ -163,7 +163,7 @@ export const withOrderedNodes: Step = (start) => {
 
 /** Says why two cities take so many disks: one rule lets all voters of the main city move into its remaining zone. */
 function explainingRoom(proposal: Proposal): Proposal {
-  const { subject } = described(proposal).demand;
+  const { subject } = descriptionOf(proposal).demand;
   const { survivalDomains, replicas, plan } = subject;
   const repairsZone =
     survivalDomains.mustSurviveDomain &&

@@ -19,7 +19,7 @@ import { type OpenedCluster, type Proposal, textIn, withChanges } from '../../wo
 import { leaderRuleIds, leaderRulesText, leaderScriptText } from '../new/leader-files';
 import type { LeaderPlaces, RuledCluster } from '../new/leader-placement';
 import { locationOf, nodesIn, storesOf } from './locations';
-import { changed, described, inTurn, type Step } from './steps';
+import { changed, descriptionOf, inTurn, type Step } from './steps';
 
 const messages = {
   ownRules: tr(
@@ -81,15 +81,15 @@ export const contradictsRules: Result<never> = refused(messages.ownRules);
 
 /** Returns what the rules need to know of the cluster as it is now. */
 export function ruledClusterOf(proposal: Proposal): RuledCluster {
-  const cluster = described(proposal);
-  const { levels } = cluster;
+  const described = descriptionOf(proposal);
+  const { levels } = described;
   const { maxReplicas, isolationLevel } = proposal.cluster.replication;
   const copies = maxReplicas.value;
   return {
     copies,
     locationLabels: levels,
-    isolationLevel: fittingIsolation(cluster, isolationLevel.value, copies),
-    stores: storesOf(cluster).map((store) => locationOf(store, levels)),
+    isolationLevel: fittingIsolation(described, isolationLevel.value, copies),
+    stores: storesOf(described).map((store) => locationOf(store, levels)),
     survived: proposal.plan?.objectives.survive?.value,
   };
 }
@@ -129,8 +129,8 @@ export function renewingScript(start: Proposal, language: Language): Step {
 export function followingMove(before: Proposal): Step {
   return (proposal) => {
     if (generatedRulesOf(proposal) === undefined) return changed(proposal, {});
-    const oldIds = new Set(described(before).nodes.map(({ id }) => id));
-    const nodes = storesOf(described(proposal));
+    const oldIds = new Set(descriptionOf(before).nodes.map(({ id }) => id));
+    const nodes = storesOf(descriptionOf(proposal));
     const storesAt = ({ key, value }: StoreLabel) => nodesIn({ nodes }, { [key]: value });
     const newStore = nodes.find(({ id }) => !oldIds.has(id));
     const successorOf = (place: StoreLabel | undefined) => {
@@ -178,7 +178,10 @@ export function placingLeaders(places: LeaderPlaces): Step {
     const file = leaderFileNames.rules;
     const withRules = inTurn(withRulesEnabled, (one) => withRulesText(one, places))(proposal);
     if (!withRules.ok) return withRules;
-    if (generatedRulesOf(withRules.result) === undefined || described(withRules.result).rules === undefined)
+    if (
+      generatedRulesOf(withRules.result) === undefined ||
+      descriptionOf(withRules.result).rules === undefined
+    )
       return refused(messages.notRead, { file });
     return changed(withRules.result, {
       notes: [message(messages.run, { script: leaderFileNames.script, file })],

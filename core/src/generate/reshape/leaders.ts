@@ -21,7 +21,7 @@ import {
   ruledClusterOf,
 } from './leader-rules';
 import { finestLabelOf, isIn, locationOf, nodesIn, readPlace, storesOf } from './locations';
-import { changed, described, inTurn, type Step, withNotes } from './steps';
+import { changed, descriptionOf, inTurn, type Step, withNotes } from './steps';
 
 const messages = {
   noStores: tr('{place} has no TiKV, so it cannot have the leaders.'),
@@ -57,30 +57,30 @@ function readLeaderPlaces(
   proposal: Proposal,
   placeText: string,
 ): Result<{ places: LeaderPlaces & { leader: StoreLabel }; notes: readonly Message[] }> {
-  const cluster = described(proposal);
-  const place = readPlace(cluster, placeText);
+  const described = descriptionOf(proposal);
+  const place = readPlace(described, placeText);
   if (!place.ok) return place;
   if (hasOwnRules(proposal)) return contradictsRules;
-  const residents = nodesIn(cluster, place.result);
+  const residents = nodesIn(described, place.result);
   const stores = storesOf({ nodes: residents });
   const [store] = stores;
-  const args = { place: finestLabelOf(place.result, cluster.levels).value };
+  const args = { place: finestLabelOf(place.result, described.levels).value };
   if (store === undefined)
     return refusedWithNearest(
       message(messages.noStores, args),
       args.place,
-      endNames(cluster.network.sites.all),
+      endNames(described.network.sites.all),
     );
-  if (stores.length === storesOf(cluster).length) return refused(messages.allStores, args);
+  if (stores.length === storesOf(described).length) return refused(messages.allStores, args);
   const { far } = leaderPlacesOf(proposal);
   if (far && isIn(locationOf(store, [far.key]), { [far.key]: far.value })) return refused(messages.far, args);
   const location = locationOf(store, Object.keys(place.result));
   // The rule has one label. If another region has a zone of the same name, the label of the region may do instead.
   const isExact = ([key, value]: readonly [string, string]) =>
-    storesOf({ nodes: nodesIn(cluster, { [key]: value }) }).length === stores.length;
+    storesOf({ nodes: nodesIn(described, { [key]: value }) }).length === stores.length;
   const exact = Object.entries(location).filter(isExact);
   if (exact.length === 0) return refused(messages.sameName, args);
-  const leader = finestLabelOf(Object.fromEntries(exact), cluster.levels);
+  const leader = finestLabelOf(Object.fromEntries(exact), described.levels);
   const notes = residents.some(({ role }) => role === 'pd') ? [] : [editNote('problem', messages.noPd, args)];
   return { ok: true, result: { places: { leader, far }, notes } };
 }
@@ -95,7 +95,7 @@ function followingLeaders(before: Proposal, { value: place }: StoreLabel): Step 
     before.today.plan?.workload.zone === undefined && zone === leaderPlacesOf(before).leader?.value;
   return (proposal) => {
     if (zone !== undefined && !isFromEarlierEdit) return changed(proposal, {});
-    const { network, demand } = described(proposal);
+    const { network, demand } = descriptionOf(proposal);
     const near = network.servers.filter(({ site }) => isNamed(site, place));
     const moves = near.length > 0 && near.length < network.servers.length;
     return changed(proposal, {

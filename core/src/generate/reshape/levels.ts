@@ -20,7 +20,7 @@ import { machineOf } from '../../model/sizing/components';
 import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { machinesOf, placeLevelsOf } from './locations';
-import { changed, described, inTurn, type Step, unusualStyle, withNotes } from './steps';
+import { changed, descriptionOf, inTurn, type Step, unusualStyle, withNotes } from './steps';
 
 const relabelled = tr(
   'The stores of {address} now have the same value for {levels}, so that PD knows that they share a machine.',
@@ -37,14 +37,14 @@ export function addingLevel(
   return (proposal) => {
     const { cluster } = proposal;
     const instancesByMachine = groupBy(cluster.instances, machineOf);
-    const machines = machinesOf(described(proposal).nodes).flatMap((nodes) => {
+    const machines = machinesOf(descriptionOf(proposal).nodes).flatMap((nodes) => {
       const [address, value] = [nodes[0].machineName, valueFor(nodes)];
       return value === undefined
         ? []
         : { address, value, stores: instancesByMachine.get(address)?.filter(isStore) ?? [] };
     });
     const editLists = [
-      levelEdits(cluster, level, placeLevelsOf(described(proposal)).length),
+      levelEdits(cluster, level, placeLevelsOf(descriptionOf(proposal)).length),
       ...machines.flatMap(({ stores, value }) =>
         stores.flatMap((store) =>
           labelValue(store, level) === '' ? [addLabels(store, { [level]: value })] : [],
@@ -124,8 +124,8 @@ export function endingImitation(step: Step): Step {
 
 /** Adds the level `host`, unless a level already tells the machines apart. */
 export const withHostLevel: Step = (proposal) => {
-  const cluster = described(proposal);
-  if (placeLevelsOf(cluster).length < cluster.levels.length) return changed(proposal, {});
+  const described = descriptionOf(proposal);
+  if (placeLevelsOf(described).length < described.levels.length) return changed(proposal, {});
   return addingLevel('host', ([{ machineName }]) => hostLabelOf(machineName))(proposal);
 };
 

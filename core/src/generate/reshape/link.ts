@@ -12,7 +12,7 @@ import { linkNamed } from '../../model/network/link-names';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { flagEntries } from '../plan/flags';
 import { operandsOf, pairsOf } from './operands';
-import { changed, described } from './steps';
+import { changed, descriptionOf } from './steps';
 
 const figureKeys = ['roundTrip', 'bandwidth'] as const;
 
@@ -72,7 +72,7 @@ export function pathOfEntry(proposal: Proposal, entry: PlannedLink | undefined):
 }
 
 export function link(proposal: Proposal, edit: LinkEdit): Result<Proposal> {
-  const named = linkNamed(described(proposal).network, edit.between);
+  const named = linkNamed(descriptionOf(proposal).network, edit.between);
   if (!named.ok) return named;
   const { between, entry } = named.result;
   const path = pathOfEntry(proposal, entry);

@@ -45,8 +45,8 @@ export function placeLevelsOf({ levels, nodes }: Pick<Description, 'levels' | 'n
 }
 
 /** Returns the level of the zones, or else the coarsest one above the machines. */
-export function zoneLevelOf(cluster: Pick<Description, 'levels' | 'nodes'>): string | undefined {
-  const levels = placeLevelsOf(cluster);
+export function zoneLevelOf(described: Pick<Description, 'levels' | 'nodes'>): string | undefined {
+  const levels = placeLevelsOf(described);
   return levels.find(isZoneLevel) ?? levels[0];
 }
 
@@ -85,9 +85,9 @@ export function nodesIn({ nodes }: Pick<Description, 'nodes'>, place: Location):
 }
 
 /** Reads a place such as `zone=z1`, `region=west/zone=z4`, or a zone's bare name. Its keys are spelled as in the cluster. */
-export function readPlace(cluster: Description, text: string): Result<Location> {
-  const levels = placeLevelsOf(cluster);
-  const zoneLevel = zoneLevelOf(cluster);
+export function readPlace(described: Description, text: string): Result<Location> {
+  const levels = placeLevelsOf(described);
+  const zoneLevel = zoneLevelOf(described);
   if (zoneLevel === undefined) return refused(messages.noLevels);
   const place: Record<string, string> = {};
   for (const { kind, value } of splitPath(text.includes('=') ? text : `${zoneLevel}=${text}`, levels)) {
@@ -133,18 +133,18 @@ export function newDomainName(
  * Returns the locations of TiKV's machines in a place. A place without stores is laid out like the largest one of its
  * level: it is in the same region unless it names another, and has as many racks.
  */
-function locationsIn(cluster: Description, place: Location): Location[] {
-  const levels = placeLevelsOf(cluster);
+function locationsIn(described: Description, place: Location): Location[] {
+  const levels = placeLevelsOf(described);
   const distinct = (locations: readonly Location[]) =>
     [...groupBy(locations, (one) => JSON.stringify(one)).values()].map(([one]) => one);
-  const ofStores = storesOf(cluster).map((store) => locationOf(store, levels));
+  const ofStores = storesOf(described).map((store) => locationOf(store, levels));
   const complete = ofStores.filter((location) => levels.every((level) => level in location));
   const inside = (complete.length > 0 ? complete : ofStores).filter((location) => isIn(location, place));
   if (inside.length > 0) return distinct(inside);
   const { key, value } = finestLabelOf(place, levels);
   const [coarser, finer] = [levels.slice(0, levels.indexOf(key)), levels.slice(levels.indexOf(key) + 1)];
   // The place may already have other nodes, which tell its region and the spelling of its name.
-  const [resident] = nodesIn(cluster, place);
+  const [resident] = nodesIn(described, place);
   const stated = { ...place, ...(resident && locationOf(resident, [...coarser, key])) };
   const { [key]: _, ...parent } = stated;
   const siblings = ofStores.filter((location) => isIn(location, parent));
@@ -159,7 +159,7 @@ function locationsIn(cluster: Description, place: Location): Location[] {
         level,
         isWithinZone(level)
           ? (like[level] ?? '').replace(like[key] ?? value, value)
-          : newDomainName(cluster, level),
+          : newDomainName(described, level),
       ]);
       return { ...like, ...Object.fromEntries(within.filter(([, name]) => name !== '')), ...stated };
     }),
@@ -170,9 +170,12 @@ function locationsIn(cluster: Description, place: Location): Location[] {
  * Returns a function that completes the place of a new machine with the levels that it leaves open, such as the rack.
  * It picks the location with the fewest of `peers` and of its earlier picks. The place need not exist yet.
  */
-export function locationPicker(cluster: Description, peers: readonly Node[]): (place: Location) => Location {
-  const levels = placeLevelsOf(cluster);
-  const zoneIndex = Math.max(0, levels.indexOf(zoneLevelOf(cluster) ?? ''));
+export function locationPicker(
+  described: Description,
+  peers: readonly Node[],
+): (place: Location) => Location {
+  const levels = placeLevelsOf(described);
+  const zoneIndex = Math.max(0, levels.indexOf(zoneLevelOf(described) ?? ''));
   const pathsOf = (location: Location) =>
     levels.map((_, depth) =>
       levels
@@ -191,7 +194,7 @@ export function locationPicker(cluster: Description, peers: readonly Node[]): (p
     const choices =
       candidates.get(key) ??
       locationsIn(
-        cluster,
+        described,
         Object.fromEntries(Object.entries(place).filter(([level]) => levels.includes(level))),
       ).map((location) => ({
         location,

@@ -17,7 +17,7 @@ import { componentNames, componentOf, instancesOf, machineOf } from '../../model
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { removeNodes, withLocations } from '../what-if/nodes';
 import { isIn, type Location, locationPicker, nodesIn } from './locations';
-import { changed, described, type Step, unusualStyle } from './steps';
+import { changed, descriptionOf, type Step, unusualStyle } from './steps';
 
 const lastNode = tr('A cluster needs at least one {name}. Add another one first.');
 
@@ -42,22 +42,22 @@ export interface WantedMachine {
 /** Returns the step that adds machines. They get stand-ins. */
 export function adding(wanted: readonly WantedMachine[]): Step {
   return (proposal) => {
-    const cluster = described(proposal);
-    const newMachine = machineMaker(cluster, proposal);
+    const described = descriptionOf(proposal);
+    const newMachine = machineMaker(described, proposal);
     const pickers = new Map<Component, ReturnType<typeof locationPicker>>();
     const templates = new Map<string, readonly (Instance | undefined)[]>();
     const machines = wanted.map(({ component, place, isPlaced, like }): NewMachine => {
-      const peers = () => cluster.nodes.filter((node) => componentOf(node) === component);
+      const peers = () => described.nodes.filter((node) => componentOf(node) === component);
       const location = isPlaced
         ? place
-        : cached(pickers, component, () => locationPicker(cluster, peers()))(place);
+        : cached(pickers, component, () => locationPicker(described, peers()))(place);
       const typical = () =>
         cached(templates, JSON.stringify([component, location]), () =>
           typicalProcesses(proposal, component, location),
         );
       return newMachine(component, like ?? typical(), location);
     });
-    const edits = machines.length === 0 ? [] : addMachines(cluster, machines);
+    const edits = machines.length === 0 ? [] : addMachines(described, machines);
     if (edits === undefined) return unusualStyle;
     return changed(proposal, machines.length === 0 ? {} : withLocations(proposal, edits, machines));
   };
@@ -71,12 +71,12 @@ export function chosenMachines(
   place: Location = {},
 ): WantedMachine[] {
   if (count <= 0) return [];
-  const cluster = described(proposal);
-  const ids = new Set(nodesIn(cluster, place).map(({ id }) => id));
+  const described = descriptionOf(proposal);
+  const ids = new Set(nodesIn(described, place).map(({ id }) => id));
   const isInPlace = ({ groups }: Site) =>
     Object.keys(place).length === 0 || groups.some(({ machines }) => ids.has(machines[0]?.[0]?.id ?? ''));
-  const counts = growingSteps(cluster, component, count, isInPlace).at(-1)?.counts ?? [];
-  const spelled = (key: string) => cluster.levels.find((level) => level.toLowerCase() === key) ?? key;
+  const counts = growingSteps(described, component, count, isInPlace).at(-1)?.counts ?? [];
+  const spelled = (key: string) => described.levels.find((level) => level.toLowerCase() === key) ?? key;
   return [...counts].flatMap(([{ added, present, model, groups }, wanted]) => {
     const ofKind = [model, ...groups.filter(({ kind }) => kind === model.kind)];
     const templates = new Set(ofKind.flatMap(({ machines }) => machines.flat().map(({ id }) => id)));
@@ -107,7 +107,7 @@ function typicalProcesses(
   location: Location,
   among?: ReadonlySet<string>,
 ): readonly (Instance | undefined)[] {
-  const near = new Set(nodesIn(described(proposal), location).map(({ id }) => id));
+  const near = new Set(nodesIn(descriptionOf(proposal), location).map(({ id }) => id));
   const rankOf = ([first]: readonly [Instance, ...Instance[]]) => {
     const own = proposal.plan?.hosts.get(machineOf(first));
     return 2 * Number((own?.cpu ?? own?.memory ?? own?.disks[0]) === undefined) + Number(near.has(first.id));
@@ -150,7 +150,7 @@ export function removing(nodes: readonly Node[]): Step {
 
 /** Returns the nodes of a failure domain. As in the drawing, they include the machines that only their subnet puts there. */
 export function nodesOfDomain(proposal: Proposal, domain: string): Result<Node[]> {
-  const domains = resolveFailure(described(proposal), domain);
+  const domains = resolveFailure(descriptionOf(proposal), domain);
   if (!domains.ok) return domains;
   return nodesOfList(
     proposal,
@@ -175,5 +175,5 @@ export function nodesOfList(
     if (other !== undefined && !isRepeated) return refused(overlap, { one: other[0], other: name });
     for (const { id } of nodes) itemsById.set(id, item);
   }
-  return { ok: true, result: described(proposal).nodes.filter(({ id }) => itemsById.has(id)) };
+  return { ok: true, result: descriptionOf(proposal).nodes.filter(({ id }) => itemsById.has(id)) };
 }

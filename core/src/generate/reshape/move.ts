@@ -9,22 +9,22 @@ import type { Proposal } from '../../workspace/proposal/proposal';
 import { followingMove } from './leader-rules';
 import { type Location, locationOf, machinesOf, nodesIn, placeLevelsOf, readPlace } from './locations';
 import { adding, copiesOf, nodesOfDomain, removing } from './machines';
-import { described, inTurn } from './steps';
+import { descriptionOf, inTurn } from './steps';
 
 const alreadyThere = tr('“{domain}” has no nodes outside {place}.');
 
 export function move(proposal: Proposal, domain: string, placeText: string): Result<Proposal> {
   const nodes = nodesOfDomain(proposal, domain);
   if (!nodes.ok) return nodes;
-  const place = readPlace(described(proposal), placeText);
+  const place = readPlace(descriptionOf(proposal), placeText);
   if (!place.ok) return place;
-  const staying = new Set(nodesIn(described(proposal), place.result));
+  const staying = new Set(nodesIn(descriptionOf(proposal), place.result));
   const moved = nodes.result.filter((node) => !staying.has(node));
   if (moved.length === 0) return refused(alreadyThere, { domain, place: placeText });
   return inTurn(
     adding(
       machinesOf(moved).flatMap((machine) =>
-        copiesOf(proposal, machine, destinationOf(described(proposal), machine[0], place.result)),
+        copiesOf(proposal, machine, destinationOf(descriptionOf(proposal), machine[0], place.result)),
       ),
     ),
     removing(moved),
@@ -33,13 +33,13 @@ export function move(proposal: Proposal, domain: string, placeText: string): Res
 }
 
 /** Returns where a node goes. A rack without a zone is in the node's own zone, unless just one zone has that rack. */
-function destinationOf(cluster: Description, node: Node, place: Location): Location {
-  const levels = placeLevelsOf(cluster);
+function destinationOf(described: Description, node: Node, place: Location): Location {
+  const levels = placeLevelsOf(described);
   const coarser = levels.slice(
     0,
     levels.findIndex((level) => level in place),
   );
-  const zones = new Set(nodesIn(cluster, place).map((one) => JSON.stringify(locationOf(one, coarser))));
+  const zones = new Set(nodesIn(described, place).map((one) => JSON.stringify(locationOf(one, coarser))));
   return Object.keys(place).every(isWithinZone) && zones.size !== 1
     ? { ...locationOf(node, coarser), ...place }
     : place;

@@ -6,7 +6,7 @@ import type { Node } from '../../model/description/nodes';
 import { componentNames, componentOf } from '../../model/sizing/components';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { nodesOfDomain, nodesOfList } from './machines';
-import { described } from './steps';
+import { descriptionOf } from './steps';
 
 const messages = {
   noRole: tr('The cluster has no {role}.<cli> Add one first, with the edit `add {role}`.</cli>'),
@@ -16,7 +16,7 @@ const messages = {
 
 /** Returns the nodes of a failure domain, of a role or of `all`, in the order of the file. Commas join several. */
 export function nodesNamed(proposal: Proposal, machines: string): Result<Node[]> {
-  const { nodes } = described(proposal);
+  const { nodes } = descriptionOf(proposal);
   const items: [string, Node[]][] = [];
   for (const part of machines.split(',').filter((one) => one !== '')) {
     const role = part.toLowerCase();
@@ -34,5 +34,5 @@ export function nodesNamed(proposal: Proposal, machines: string): Result<Node[]>
 /** Returns the nodes with all others on their machines. */
 export function withCohosted(proposal: Proposal, nodes: readonly Node[]): Node[] {
   const machines = new Set(nodes.map(({ machine }) => machine));
-  return described(proposal).nodes.filter(({ machine }) => machines.has(machine));
+  return descriptionOf(proposal).nodes.filter(({ machine }) => machines.has(machine));
 }

@@ -17,7 +17,7 @@ import { addingLevel, labelling, withHostLevel } from './levels';
 import { isIn, type Location, locationOf, machinesOf, storesOf } from './locations';
 import { nodesNamed } from './named-machines';
 import { machinesAndPlaces } from './operands';
-import { described, inTurn, withNotes } from './steps';
+import { descriptionOf, inTurn, withNotes } from './steps';
 
 export interface PlaceEdit {
   readonly kind: 'place';
@@ -52,23 +52,23 @@ export function parsePlace(words: readonly string[]): Result<PlaceEdit> | undefi
 
 /** Returns the proposal in which the machines have their places. */
 export function place(proposal: Proposal, edit: PlaceEdit): Result<Proposal> {
-  const cluster = described(proposal);
+  const described = descriptionOf(proposal);
   const named = nodesNamed(proposal, edit.machines);
   if (!named.ok) return named;
-  const values = readValues(cluster, edit.places);
+  const values = readValues(described, edit.places);
   if (!values.ok) return values;
   const locations = dealtLocations(named.result, values.result);
-  const others = cluster.nodes.filter(({ machineName }) => !locations.has(machineName));
+  const others = described.nodes.filter(({ machineName }) => !locations.has(machineName));
   for (const [address, location] of locations)
-    locations.set(address, { ...enclosingPlaces(cluster.levels, others, location), ...location });
+    locations.set(address, { ...enclosingPlaces(described.levels, others, location), ...location });
   const levels = [...new Set([...locations.values()].flatMap((location) => Object.keys(location)))];
   const valueAt = (level: string) => (address: string) => locations.get(address)?.[level];
   const lacking = (level: string) =>
-    storesOf(cluster).filter(
+    storesOf(described).filter(
       (store) => (valueAt(level)(store.machineName) ?? domainOf(store, level)) === undefined,
     );
   // PD takes a store without a label to be in every place, so a level waits in the plan until all stores have a value.
-  const unknown = levels.filter((level) => !cluster.levels.includes(level));
+  const unknown = levels.filter((level) => !described.levels.includes(level));
   const waiting = unknown.filter((level) => lacking(level).length > 0);
   const added = unknown.filter((level) => !waiting.includes(level));
   const waitingNotes = waiting.map((level) => {
@@ -183,7 +183,7 @@ function notesOn({ today }: Proposal, locations: ReadonlyMap<string, Location>) 
 export function placedNotes(proposal: Proposal): Message[] {
   const { placedLevels } = proposal;
   if (placedLevels === undefined) return [];
-  const nodes = described(proposal).nodes.filter(({ machineName }) => placedLevels.has(machineName));
+  const nodes = descriptionOf(proposal).nodes.filter(({ machineName }) => placedLevels.has(machineName));
   const pathOf = ([node]: readonly [Node, ...Node[]]) =>
     Object.entries(locationOf(node, placedLevels.get(node.machineName) ?? []))
       .map((label) => label.join('='))

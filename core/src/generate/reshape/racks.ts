@@ -9,7 +9,7 @@ import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { addingLevel, withHostLevel } from './levels';
 import { locationOf, machinesOf, placeLevelsOf } from './locations';
-import { described, inTurn, withNotes } from './steps';
+import { descriptionOf, inTurn, withNotes } from './steps';
 
 const messages = {
   exists: tr(
@@ -24,14 +24,14 @@ const messages = {
 const roleOrder = ['tikv', 'pd', 'tiflash', 'tidb'];
 
 export function racks(proposal: Proposal, count: number): Result<Proposal> {
-  const cluster = described(proposal);
-  const level = levelNamed(cluster.levels, 'rack');
+  const described = descriptionOf(proposal);
+  const level = levelNamed(described.levels, 'rack');
   if (level !== undefined) return refused(messages.exists, { level });
-  const levels = placeLevelsOf(cluster);
+  const levels = placeLevelsOf(described);
   const mainRoleOf = (nodes: readonly Node[]) =>
     roleOrder.find((wanted) => nodes.some(({ role }) => role === wanted));
   // A rack means nothing without its zone, so a machine whose zone no file gives gets none.
-  const located = machinesOf(cluster.nodes).filter(([node]) =>
+  const located = machinesOf(described.nodes).filter(([node]) =>
     levels.every((key) => node.domains.has(key.toLowerCase())),
   );
   const groups = groupBy(located, (nodes) =>

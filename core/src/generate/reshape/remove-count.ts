@@ -13,7 +13,7 @@ import { componentNames, componentOf } from '../../model/sizing/components';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { type Location, machinesOf, nodesIn, readPlace } from './locations';
 import { podZoneRefusal, removing } from './machines';
-import { described } from './steps';
+import { descriptionOf } from './steps';
 
 const messages = {
   none: tr('The cluster has no {name}.'),
@@ -33,31 +33,33 @@ export function removeCount(
   component: Component,
   placeText: string | undefined,
 ): Result<Proposal> {
-  const cluster = described(proposal);
+  const described = descriptionOf(proposal);
   const name = componentNames[component];
   const ofComponent = (nodes: readonly Node[]) => nodes.filter((node) => componentOf(node) === component);
-  const all = ofComponent(cluster.nodes);
+  const all = ofComponent(described.nodes);
   if (all.length === 0) return refused(messages.none, { name });
   const place: Result<Location> =
-    placeText === undefined ? { ok: true, result: {} } : readPlace(cluster, placeText);
-  if (!place.ok) return cluster.isKubernetes ? podZoneRefusal : place;
-  const among = nodesIn(cluster, place.result);
+    placeText === undefined ? { ok: true, result: {} } : readPlace(described, placeText);
+  if (!place.ok) return described.isKubernetes ? podZoneRefusal : place;
+  const among = nodesIn(described, place.result);
   const candidates = ofComponent(among);
   if (candidates.length === 0)
-    return cluster.isKubernetes ? podZoneRefusal : refused(messages.noneIn, { name, place: placeText ?? '' });
+    return described.isKubernetes
+      ? podZoneRefusal
+      : refused(messages.noneIn, { name, place: placeText ?? '' });
   const machines = machinesOf(candidates);
-  const steps = shrinkingSteps(cluster, component, among);
+  const steps = shrinkingSteps(described, component, among);
   // A component that carries no load, such as monitoring, has no steps.
   const nodesOf = (machineCount: number) => {
     const step = steps[machineCount - 1];
-    return step ? nodesToRemove(cluster, step.counts) : machines.slice(-machineCount).flat();
+    return step ? nodesToRemove(described, step.counts) : machines.slice(-machineCount).flat();
   };
   const keepsOne = (component === 'pd' || component === 'tidb') && candidates.length === all.length;
   // If only one is left, `removing` refuses.
   if (keepsOne && machines.length === 1) return removing(all)(proposal);
   const available = Math.min(count, machines.length - Number(keepsOne));
   let most = available;
-  while (most > 0 && leavesTooFewStores(cluster, nodesOf(most))) most--;
+  while (most > 0 && leavesTooFewStores(described, nodesOf(most))) most--;
   if (most === 0) return refused(messages.noSpare, { name, edit: `add ${component}` });
   if (most < count)
     return refused(most < available ? messages.copies : messages.tooMany, {
@@ -74,8 +76,8 @@ export function removeCount(
 }
 
 /** Returns true if a placement rule, or all rules of some data together, would lose a store that a copy needs. */
-function leavesTooFewStores(cluster: Description, removed: readonly Node[]): boolean {
-  const { groups, rules } = fleetOf(cluster);
+function leavesTooFewStores(described: Description, removed: readonly Node[]): boolean {
+  const { groups, rules } = fleetOf(described);
   const leaving = groupsWith(groups, removed);
   const storeCount = (some: readonly Group[], ruleSet: Fleet['rules']) =>
     sum(some.map((group) => group.count * storesMatching(group, ruleSet, rules)));

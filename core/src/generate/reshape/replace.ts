@@ -15,7 +15,7 @@ import { adding, removing, type WantedMachine } from './machines';
 import { nodesNamed, withCohosted } from './named-machines';
 import { equipping, hardwareKeys, type NewHardware, readHardware } from './new-hardware';
 import { countOf, domainsIn, maxMachines, pairsOf, wordsOf } from './operands';
-import { described, inTurn, withNotes } from './steps';
+import { descriptionOf, inTurn, withNotes } from './steps';
 
 export interface ReplaceEdit extends NewHardware {
   readonly kind: 'replace';
@@ -66,7 +66,7 @@ const scales = ({ role }: Node) => scalingRoles.includes(role);
 
 /** Returns the proposal with new machines in place of those that the edit names. */
 export function replace(proposal: Proposal, edit: ReplaceEdit): Result<Proposal> {
-  const cluster = described(proposal);
+  const described = descriptionOf(proposal);
   const named = nodesNamed(proposal, edit.machines);
   if (!named.ok) return named;
   const old = withCohosted(proposal, named.result).sort((a, b) => roleRank(a) - roleRank(b));
@@ -77,11 +77,11 @@ export function replace(proposal: Proposal, edit: ReplaceEdit): Result<Proposal>
   const { count = counted.length } = edit;
   if (mainRole === 'pd' && count !== counted.length) return refused(messages.members);
   const copies = proposal.cluster.replication.maxReplicas.value;
-  const fewest = copies - (machinesOf(storesOf(cluster)).length - counted.length);
+  const fewest = copies - (machinesOf(storesOf(described)).length - counted.length);
   if (mainRole === 'tikv' && count < Math.min(fewest, counted.length))
     return refused(messages.fewStores, { copies, count: Math.min(fewest, counted.length) });
 
-  const shares = new Map(apportioned(counted, count, kindsOf(cluster)));
+  const shares = new Map(apportioned(counted, count, kindsOf(described)));
   const successors = machines.flatMap((like) =>
     Array.from({ length: shares.get(like) ?? 1 }, (_, index) => ({
       like: like[0],
@@ -89,7 +89,7 @@ export function replace(proposal: Proposal, edit: ReplaceEdit): Result<Proposal>
     })),
   );
   // A machine without a successor hands its other roles to a new machine of its zone that lacks them.
-  const zoneLevels = placeLevelsOf(cluster).filter((level, index) => index === 0 || !isWithinZone(level));
+  const zoneLevels = placeLevelsOf(described).filter((level, index) => index === 0 || !isWithinZone(level));
   const zoneOf = (node: Node) => JSON.stringify(locationOf(node, zoneLevels)).toLowerCase();
   const staying: Node[] = [];
   for (const node of counted
@@ -104,7 +104,7 @@ export function replace(proposal: Proposal, edit: ReplaceEdit): Result<Proposal>
   const wanted = successors.map(
     ({ like, nodes }): WantedMachine => ({
       component: componentOf(like) ?? 'monitoring',
-      place: placeOf(cluster, like),
+      place: placeOf(described, like),
       isPlaced: true,
       like: nodes.flatMap(({ id }) => instances.get(id) ?? []),
     }),
@@ -121,18 +121,18 @@ export function replace(proposal: Proposal, edit: ReplaceEdit): Result<Proposal>
 }
 
 /** Returns where a node is, also on the levels that only the plan knows. */
-function placeOf(cluster: Description, node: Node): Location {
+function placeOf(described: Description, node: Node): Location {
   const isOnlyPlanned = (key: string) =>
-    rankOf(key) !== undefined && cluster.levels.every((level) => level.toLowerCase() !== key);
+    rankOf(key) !== undefined && described.levels.every((level) => level.toLowerCase() !== key);
   const planned = (node.plannedKeys ?? []).filter((key) => isOnlyPlanned(key) && !isMachineLevel(key));
-  return locationOf(node, [...placeLevelsOf(cluster), ...planned]);
+  return locationOf(node, [...placeLevelsOf(described), ...planned]);
 }
 
 type KindOf = (machine: Machine) => unknown;
 
 /** Returns what tells machines apart, from coarse to fine: their places, and then labels such as a tier of disks. */
-function kindsOf(cluster: Description): KindOf[] {
-  const levels = [...new Set(cluster.nodes.flatMap((node) => Object.keys(placeOf(cluster, node))))];
+function kindsOf(described: Description): KindOf[] {
+  const levels = [...new Set(described.nodes.flatMap((node) => Object.keys(placeOf(described, node))))];
   const byLevel =
     (level: string): KindOf =>
     ([node]) =>
@@ -140,7 +140,7 @@ function kindsOf(cluster: Description): KindOf[] {
   const byTier: KindOf = ([{ labels, tiflashMode }]) =>
     JSON.stringify([
       tiflashMode,
-      labels.filter(({ key }) => rankOf(key) === undefined && !cluster.levels.includes(key)),
+      labels.filter(({ key }) => rankOf(key) === undefined && !described.levels.includes(key)),
     ]);
   return [
     ...levels.filter((level) => !isWithinZone(level)).map(byLevel),

@@ -8,7 +8,7 @@ import type { Proposal } from '../../workspace/proposal/proposal';
 import { hasOwnRules } from './leader-rules';
 import { locationOf, machinesOf, storesOf, zoneLevelOf } from './locations';
 import { adding, chosenMachines } from './machines';
-import { changed, described, inTurn, type Step, unusualStyle } from './steps';
+import { changed, descriptionOf, inTurn, type Step, unusualStyle } from './steps';
 
 const messages = {
   setByRules: tr(
@@ -36,7 +36,7 @@ export function settingReplicas(count: number): Step {
     const { cluster } = proposal;
     if (
       cluster.replication.maxReplicas.value === count &&
-      described(proposal).standings.replicas !== 'unknown'
+      descriptionOf(proposal).standings.replicas !== 'unknown'
     )
       return changed(proposal, {});
     const after = changed(proposal, {
@@ -49,10 +49,10 @@ export function settingReplicas(count: number): Step {
 
 /** Adds TiKV if there are fewer machines than copies. Each zone then gets as many as its share of the copies needs. */
 const withMachineForEachCopy: Step = (proposal) => {
-  const cluster = described(proposal);
+  const described = descriptionOf(proposal);
   const copies = proposal.cluster.replication.maxReplicas.value;
-  const machines = machinesOf(storesOf(cluster));
-  const level = zoneLevelOf(cluster) ?? '';
+  const machines = machinesOf(storesOf(described));
+  const level = zoneLevelOf(described) ?? '';
   const zoneCount = new Set(machines.map(([store]) => locationOf(store, [level])[level])).size;
   const wanted = machines.length < copies ? zoneCount * Math.ceil(copies / zoneCount) : 0;
   return adding(chosenMachines(proposal, wanted - machines.length, 'tikv'))(proposal);

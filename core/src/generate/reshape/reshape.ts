@@ -33,7 +33,7 @@ import { forwarding } from './settings/forwarding';
 import { isolation } from './settings/isolation';
 import { withoutStaleComments } from './stale-comments';
 import { withoutStaleLinks } from './stale-links';
-import { changed, described, inTurn, type Step } from './steps';
+import { changed, descriptionOf, inTurn, type Step } from './steps';
 import { storesPerMachine } from './stores-per-machine';
 import { firstTiflash } from './tiflash/first-nodes';
 import { tiflashS3 } from './tiflash-s3';
@@ -180,7 +180,7 @@ function made(proposal: Proposal, edit: ClusterEdit): Result<Proposal> {
 const withFittingIsolation: Step = (proposal) => {
   if (proposal.cluster.replication.isolationLevel.value === '' || ownedByTiUP(proposal.cluster))
     return changed(proposal, {});
-  const { level, edits } = loweredIsolation(described(proposal));
+  const { level, edits } = loweredIsolation(descriptionOf(proposal));
   const note = editNote('problem', level === '' ? messages.cleared : messages.lowered, {
     value: level,
     level: levelWord(proposal.cluster.replication.isolationLevel.value),

@@ -9,7 +9,7 @@ import { linkName } from '../../model/network/links';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { withCaveat } from './caveats';
 import { pathOfEntry } from './link';
-import { changed, described, type Step } from './steps';
+import { changed, descriptionOf, type Step } from './steps';
 
 const messages = {
   removed: tr('The cluster no longer has these links, so they are removed from the plan file: {links}.'),
@@ -25,7 +25,7 @@ const messages = {
 export function withoutStaleLinks(before: Proposal): Step {
   return (proposal) => {
     if (!before.plan?.network.links.length) return changed(proposal, {});
-    const [was, now] = [described(before).network, described(proposal).network];
+    const [was, now] = [descriptionOf(before).network, descriptionOf(proposal).network];
     const stated = was.links.all().filter(({ entry }) => entry);
     const stale = now.links.unused.flatMap(({ entry, reason }) => {
       const link = linkNamed(was, entry.between.map(({ value }) => value).join(':'));

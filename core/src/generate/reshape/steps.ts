@@ -37,6 +37,6 @@ export function withNotes(proposal: Proposal, ...notes: readonly Message[]): Pro
   return { ...proposal, notes: [...proposal.notes, ...notes] };
 }
 
-export function described({ cluster, plan }: Proposal): Description {
+export function descriptionOf({ cluster, plan }: Proposal): Description {
   return describeCluster(cluster, plan);
 }

@@ -34,7 +34,7 @@ import { readPoolKeys } from '../what-if/limits';
 import { diskYaml } from '../what-if/planned-sizes';
 import { withHostLevel } from './levels';
 import { removing } from './machines';
-import { changed, described, inTurn, type Step, unusualStyle, withNotes } from './steps';
+import { changed, descriptionOf, inTurn, type Step, unusualStyle, withNotes } from './steps';
 
 const messages = {
   disks: tr('Give each new store a disk of its own, mounted at {mounts}.'),
@@ -54,7 +54,7 @@ export function storesPerMachine(proposal: Proposal, count: number): Result<Prop
   return inTurn(
     withHostLevel,
     addingStores(count),
-    removing(described(proposal).nodes.filter(({ id }) => surplus.has(id))),
+    removing(descriptionOf(proposal).nodes.filter(({ id }) => surplus.has(id))),
     dividingMachines(proposal),
   )(proposal);
 }

@@ -22,7 +22,7 @@ import { leaderPlacesOf } from './leader-rules';
 import { locationOf, nodesIn, storesOf } from './locations';
 import { adding, removing, times } from './machines';
 import { countOf, maxMachines, pairsOf } from './operands';
-import { changed, described, inTurn, type Step, withNotes } from './steps';
+import { changed, descriptionOf, inTurn, type Step, withNotes } from './steps';
 
 export interface TiflashS3Edit {
   readonly kind: 'tiflash-s3';
@@ -88,13 +88,13 @@ export function parseTiflashS3(words: readonly string[]): Result<TiflashS3Edit> 
 export function tiflashS3(proposal: Proposal, edit: TiflashS3Edit): Result<Proposal> {
   const version = proposal.cluster.version.value;
   if (!atLeast(version, 'v7.0.0')) return refused(messages.version, { version });
-  const cluster = described(proposal);
-  const old = cluster.nodes.filter(({ role }) => role === 'tiflash');
+  const described = descriptionOf(proposal);
+  const old = described.nodes.filter(({ role }) => role === 'tiflash');
   if (old.length > instancesOf(proposal.cluster, 'tiflash').length) return refused(alreadyOnS3);
   // Of two cities, the near one runs the queries.
   const { far } = leaderPlacesOf(proposal);
-  const farNodes = far ? nodesIn(cluster, { [far.key]: far.value }) : [];
-  const nearStore = storesOf(cluster).find((store) => !farNodes.includes(store));
+  const farNodes = far ? nodesIn(described, { [far.key]: far.value }) : [];
+  const nearStore = storesOf(described).find((store) => !farNodes.includes(store));
   const place = far && nearStore ? locationOf(nearStore, [far.key]) : {};
   const addingNodes =
     (mode: 'write' | 'compute'): Step =>

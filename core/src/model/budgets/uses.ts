@@ -25,8 +25,8 @@ import { worstExcesses } from '../sizing/memory/machines';
 import { memoryBudgetsOf } from './memory/loaded';
 
 /** Returns the uses, sorted by the month in which they reach their limit, and then by use relative to the limit. */
-export function usesOf(cluster: Description, horizon: number, needsSample: boolean): Use[] {
-  const demand = withoutGuessedDisks(cluster.demand);
+export function usesOf(described: Description, horizon: number, needsSample: boolean): Use[] {
+  const demand = withoutGuessedDisks(described.demand);
   const demandWithoutMemory = {
     ...demand,
     works: demand.works.filter(({ resource }) => resource !== 'memory'),
@@ -34,8 +34,8 @@ export function usesOf(cluster: Description, horizon: number, needsSample: boole
   const usagesCache = new Map<number, readonly Usage[]>();
   const usagesIn = (month: number) =>
     cached(usagesCache, month, () =>
-      usagesAllUp(placedFleetOf(cluster), demandWithoutMemory, { month, end: 'mid' }).map((usage) =>
-        withHotRegion(withActualFill(usage, cluster, month, needsSample), demand, month),
+      usagesAllUp(placedFleetOf(described), demandWithoutMemory, { month, end: 'mid' }).map((usage) =>
+        withHotRegion(withActualFill(usage, described, month, needsSample), demand, month),
       ),
     );
   const uses = usagesIn(0).flatMap(({ component, scope, resource, use, limit, isDeadline }, index): Use[] => {
@@ -65,7 +65,7 @@ export function usesOf(cluster: Description, horizon: number, needsSample: boole
   // tables and lenses show by component.
   return [
     ...groupBy(
-      [...uses, ...memoryUses(cluster, horizon)],
+      [...uses, ...memoryUses(described, horizon)],
       ({ scope, resource, use, component }) =>
         `${scope} ${resource} ${use} ${resource === 'cpu' && component}`,
     ).values(),
@@ -82,10 +82,10 @@ function sortableMonth({ month }: Use): number {
  * Returns the memory use of each component whose budget is exceeded. The other components are omitted, because their
  * caches fill whatever memory there is.
  */
-function memoryUses(cluster: Description, horizon: number): Use[] {
-  return [...memoryLoadsByComponent(cluster.demand.subject).keys()].flatMap((component) => {
+function memoryUses(described: Description, horizon: number): Use[] {
+  return [...memoryLoadsByComponent(described.demand.subject).keys()].flatMap((component) => {
     const budgetsIn = (month: number) =>
-      memoryBudgetsOf(cluster, month).filter(({ components }) => components.includes(component));
+      memoryBudgetsOf(described, month).filter(({ components }) => components.includes(component));
     // An excess is a need for more memory than is available. `cappedProcess` is set if a single process exceeds its
     // own memory limit, and such an excess counts only for that process's component.
     const excessesIn = (month: number) =>
@@ -93,7 +93,7 @@ function memoryUses(cluster: Description, horizon: number): Use[] {
         ({ capped: cappedProcess }) => !cappedProcess || componentOf(cappedProcess.instance) === component,
       );
     const isOver = (time: number) => excessesIn(time).length > 0;
-    const first = firstTimeOf(isOver, cluster.demand.forecast, horizon);
+    const first = firstTimeOf(isOver, described.demand.forecast, horizon);
     const [worst, ...otherExcesses] = first === undefined ? [] : excessesIn(first.month);
     if (first === undefined || worst === undefined) return [];
     const { budget, capped: cappedProcess, bytes, availableBytes } = worst;
@@ -126,12 +126,12 @@ function memoryUses(cluster: Description, horizon: number): Use[] {
  * Corrects a disk's use for uneven filling, because the capacity judge assumes that PD fills all disks evenly. The
  * fullest disk is taken from a dump. Without a dump, today's fullest TiKV disk is predicted from PD's placement.
  */
-function withActualFill(usage: Usage, cluster: Description, month: number, needsSample: boolean): Usage {
+function withActualFill(usage: Usage, described: Description, month: number, needsSample: boolean): Usage {
   const { component, resource, use, limit } = usage;
   if (resource !== 'disk-space') return usage;
-  const measured = fullestInService(cluster, component);
+  const measured = fullestInService(described, component);
   const isTikvToday = month === 0 && component === 'tikv';
-  const fullest = measured ?? (isTikvToday ? fullestPlaced(cluster, limit, needsSample) : undefined);
+  const fullest = measured ?? (isTikvToday ? fullestPlaced(described, limit, needsSample) : undefined);
   if (fullest === undefined || Math.abs(fullest.use - use) <= measuredFillStep) return usage;
   // `fullest` replaces the judge's figure if it is higher. Today's measurement or sample of TiKV replaces it even if lower,
   // unless the sample was capped at the limit.
@@ -145,15 +145,15 @@ function withActualFill(usage: Usage, cluster: Description, month: number, needs
  * a copy on each store of a zone.
  */
 function fullestPlaced(
-  cluster: Description,
+  described: Description,
   limit: number,
   needsSample: boolean,
 ): Pick<Usage, 'use'> | undefined {
-  const demand = withoutGuessedDisks(cluster.demand);
-  const placed = placedAllUp(placedFleetOf(cluster), demand, { month: 0, end: 'mid' }, needsSample).find(
+  const demand = withoutGuessedDisks(described.demand);
+  const placed = placedAllUp(placedFleetOf(described), demand, { month: 0, end: 'mid' }, needsSample).find(
     ({ component }) => component === 'tikv',
   );
-  if (needsSample && placedFleetOf(cluster).rules.some(placesTikvLearners)) return placed;
+  if (needsSample && placedFleetOf(described).rules.some(placesTikvLearners)) return placed;
   return placed && { ...placed, use: Math.min(placed.use, limit) };
 }
 
@@ -176,8 +176,8 @@ function withHotRegion(usage: Usage, demand: Demand, month: number): Usage {
  * Returns the CPU use of the busiest TiDB or TiKV node, divided by the use that the formulas give for equal machines
  * with one process each. Returns 1 if either is unknown.
  */
-export function cpuSkew(cluster: Description, demand: Demand): number {
-  const uses = usagesAllUp(placedFleetOf(cluster), demand, { month: 0, end: 'mid' }).filter(
+export function cpuSkew(described: Description, demand: Demand): number {
+  const uses = usagesAllUp(placedFleetOf(described), demand, { month: 0, end: 'mid' }).filter(
     ({ component, resource }) => resource === 'cpu' && (component === 'tidb' || component === 'tikv'),
   );
   const evenUse = demand.sheet.value('busiest_cpu_use')?.mid;

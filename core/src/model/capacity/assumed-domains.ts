@@ -30,10 +30,10 @@ export interface PlacedFleet extends Fleet {
  * Returns the fleet for the capacity judge. Machines without a known domain are spread evenly over the stores' domains,
  * or over the placeholder domains if none is known.
  */
-export const placedFleetOf: (cluster: Description) => PlacedFleet = remembered(
-  (cluster: Description): PlacedFleet => {
-    if (cluster.placedLike) return placedFleetOf(cluster.placedLike);
-    const fleet = fleetWithOtherBytes(cluster);
+export const placedFleetOf: (described: Description) => PlacedFleet = remembered(
+  (described: Description): PlacedFleet => {
+    if (described.placedLike) return placedFleetOf(described.placedLike);
+    const fleet = fleetWithOtherBytes(described);
     // The label keys of the domains whose loss the cluster must survive.
     const { keys } = fleet.tolerance;
     if (keys.length === 0 || keys.some(isMachineLevel)) return { ...fleet, nodesWithAssumedDomain: [] };
@@ -60,7 +60,7 @@ export const placedFleetOf: (cluster: Description) => PlacedFleet = remembered(
       groups.push(
         ...(matchingLocations.length === 0
           ? [group]
-          : spreadOver(group, matchingLocations, groups, cluster.isKubernetes)),
+          : spreadOver(group, matchingLocations, groups, described.isKubernetes)),
       );
     }
     return { ...fleet, groups, nodesWithAssumedDomain };

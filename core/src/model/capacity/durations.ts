@@ -21,7 +21,7 @@ import { isBeyond } from './usage';
  * Returns each TiKV's share of the data, by node id: what a restore writes to it (`copies`), or what it leads. BR
  * scatters the Regions evenly, as far as the placement rules allow. Source: pingcap/tidb#47418.
  */
-function sharesOf(cluster: Description, demand: Demand, month: number, dividedBy: 'copies' | 'leaders') {
+function sharesOf(described: Description, demand: Demand, month: number, dividedBy: 'copies' | 'leaders') {
   // The shares come from dividing a dummy `Work` of amount 1 among the stores.
   const work: Work = {
     component: 'tikv',
@@ -32,7 +32,7 @@ function sharesOf(cluster: Description, demand: Demand, month: number, dividedBy
     limit: 1,
     typicalCapacity: 1,
   };
-  return workFractionsByNode(placedFleetOf(cluster), demand, work, month);
+  return workFractionsByNode(placedFleetOf(described), demand, work, month);
 }
 
 /** A disk that is too small for what a restore writes to it. All sizes are those of the whole disk, in bytes. */
@@ -49,12 +49,12 @@ export interface SmallDisk {
  * Returns the TiKV disks of known size on which a restore of the data of `month` does not fit, the tightest first. From
  * v8.3, BR checks that before it starts. Source: pingcap/tidb br/pkg/task/restore.go, EstimateTikvUsage.
  */
-export function tooSmallForRestore(cluster: Description, month: number): SmallDisk[] {
-  const snapshotBytes = backupSheet(cluster, month).value('snapshot_bytes')?.mid ?? 0;
-  const shares = sharesOf(cluster, cluster.demand, month, 'copies');
-  const writable = writableShare(cluster.demand);
-  const usable = Math.min(writable, cluster.demand.sheet.value('usable_share')?.mid || 1);
-  return [...storeDisks(cluster)]
+export function tooSmallForRestore(described: Description, month: number): SmallDisk[] {
+  const snapshotBytes = backupSheet(described, month).value('snapshot_bytes')?.mid ?? 0;
+  const shares = sharesOf(described, described.demand, month, 'copies');
+  const writable = writableShare(described.demand);
+  const usable = Math.min(writable, described.demand.sheet.value('usable_share')?.mid || 1);
+  return [...storeDisks(described)]
     .flatMap(([id, { sharedBy, sizeBytes: partBytes, otherBytes }]) => {
       const stores = sharedBy.filter(({ role }) => role === 'tikv');
       if (stores[0]?.id !== id || partBytes === 0) return [];
@@ -69,10 +69,14 @@ export function tooSmallForRestore(cluster: Description, month: number): SmallDi
 }
 
 /** Returns the inputs of the backup formulas that depend on the month and on the placement of the copies. */
-export function durationInputs(cluster: Description, demand: Demand, month: number): [string, GivenValue][] {
+export function durationInputs(
+  described: Description,
+  demand: Demand,
+  month: number,
+): [string, GivenValue][] {
   if (!demand.subject.workload.knowsData) return [];
   const largestShare = (dividedBy: 'copies' | 'leaders'): number => {
-    const parts = sharesOf(cluster, demand, month, dividedBy);
+    const parts = sharesOf(described, demand, month, dividedBy);
     const { replicas, stores } = demand.subject;
     // If no store got a share, assume an even division.
     return Math.max(0, ...parts.values()) || (dividedBy === 'copies' ? replicas : 1) / stores;
@@ -91,24 +95,24 @@ export function durationInputs(cluster: Description, demand: Demand, month: numb
 }
 
 /** The month is a string here, because `remembered` takes only a string as its second cache key. */
-const cachedBackupSheet = remembered((cluster: Description, month: string) =>
-  cluster.demand.sheet.with([
-    ...durationInputs(cluster, cluster.demand, Number(month)),
-    ...billedMonthInputs(cluster.demand, Number(month)),
+const cachedBackupSheet = remembered((described: Description, month: string) =>
+  described.demand.sheet.with([
+    ...durationInputs(described, described.demand, Number(month)),
+    ...billedMonthInputs(described.demand, Number(month)),
   ]),
 );
 
 /** Returns the cluster's sheet, with the inputs that the formulas for backups and for cloud costs need in `month`. */
-export function backupSheet(cluster: Description, month: number): Sheet {
-  return cachedBackupSheet(cluster, `${month}`);
+export function backupSheet(described: Description, month: number): Sheet {
+  return cachedBackupSheet(described, `${month}`);
 }
 
 /**
  * Returns the durations. Backup and restore use the data of `month`, and the import uses today's. Empty if the data
  * is unknown.
  */
-export function durationsOf(cluster: Description, month: number): Duration[] {
-  const sheet = backupSheet(cluster, month);
+export function durationsOf(described: Description, month: number): Duration[] {
+  const sheet = backupSheet(described, month);
   return (['backup', 'restore', 'import', 'replay'] as const).flatMap((what) => {
     const seconds = sheet.value(`${what}_time`);
     return seconds === undefined || (what === 'replay' && seconds.mid === 0)

@@ -81,22 +81,24 @@ export interface Fleet {
 }
 
 /** Returns the fleet of a described cluster. The order of the groups does not depend on the order in the file. */
-export const fleetOf = remembered((cluster: Description): Fleet => fleetFor(cluster, toleranceOf(cluster)));
+export const fleetOf = remembered(
+  (described: Description): Fleet => fleetFor(described, toleranceOf(described)),
+);
 
 /** Works like `fleetOf`, for other failures than those of the plan. */
-export function fleetFor(cluster: Description, tolerance: Tolerance): Fleet {
-  const rules = copyRulesOf(cluster);
+export function fleetFor(described: Description, tolerance: Tolerance): Fleet {
+  const rules = copyRulesOf(described);
   const uniqueLowerCase = (keys: readonly string[]) => [...new Set(keys.map((key) => key.toLowerCase()))];
   const constraintKeys = uniqueLowerCase(
     rules.flatMap(({ labelConstraints }) => labelConstraints.map(({ key }) => key)),
   );
   const levels = uniqueLowerCase([
-    ...cluster.levels,
+    ...described.levels,
     ...rules.flatMap(({ locationLabels }) => locationLabels),
   ]);
   const locationKeys = uniqueLowerCase([...tolerance.keys, ...levels]);
   const labelKeys = uniqueLowerCase([...levels, ...constraintKeys]);
-  const members = membersOf(cluster);
+  const members = membersOf(described);
   const labelValueOf = labelReader(members, levels, constraintKeys);
   const labelsOf = (keys: readonly string[], member: Member, isLocation: boolean) => {
     const labels = new Map<string, string>();
@@ -120,9 +122,9 @@ export function fleetFor(cluster: Description, tolerance: Tolerance): Fleet {
       .join(),
   );
   const kindIds = new Map<string, string>();
-  const { shapes: typicalHardware, plan } = cluster.demand.subject;
+  const { shapes: typicalHardware, plan } = described.demand.subject;
   const typicalDiskOf = (component: Component) =>
-    (component === 'tikv' && statedFillOf(cluster.demand.subject)?.diskBytes) ||
+    (component === 'tikv' && statedFillOf(described.demand.subject)?.diskBytes) ||
     typicalHardware[roleOf(component)].diskBytes ||
     1;
   const groups = [...machinesByKey]
@@ -182,11 +184,13 @@ function membersOf({ nodes, stores, hardware: hardwareById }: Description): Memb
   for (const node of nodes) {
     const component = workloadComponentOf(node);
     if (component === undefined) continue;
-    const described = storeOf.get(node.id);
+    const describedStore = storeOf.get(node.id);
     const diskBytes =
-      (described && described.store.capacityBytes / storesOnSameDisk(stores, described).length) || undefined;
+      (describedStore &&
+        describedStore.store.capacityBytes / storesOnSameDisk(stores, describedStore).length) ||
+      undefined;
     const hardware = hardwareById.get(node.id);
-    const labels = described?.store.labels ?? [];
+    const labels = describedStore?.store.labels ?? [];
     const exclusiveLabels = labels.filter(({ key }) => isExclusiveLabel(key));
     // Round the size, because disks of one model report slightly different sizes.
     const signature = `${component} ${diskBytes?.toPrecision(4)} ${exclusiveLabels.length} ${JSON.stringify(hardware)}`;

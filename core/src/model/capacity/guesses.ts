@@ -23,8 +23,8 @@ import { isCpuGuessed } from '../sizing/measured/query-class';
  * Returns the guesses that may excuse a shortage. A proposal that removes nodes must show that the rest is enough, so the
  * loads of those nodes are left out.
  */
-export const guessedLoadsOf = remembered((cluster: Description): readonly GuessedLoad[] => {
-  const { subject } = cluster.demand;
+export const guessedLoadsOf = remembered((described: Description): readonly GuessedLoad[] => {
+  const { subject } = described.demand;
   const { today = subject.cluster } = subject.cluster.proposed ?? {};
   const keepsNodes = (role: Role) => countOf(subject.cluster, role) >= countOf(today, role);
   const guessesCpu = queryRoles.filter(
@@ -32,7 +32,7 @@ export const guessedLoadsOf = remembered((cluster: Description): readonly Guesse
   );
   return [
     ...guessesCpu.filter(keepsNodes),
-    ...(areOtherFilesGuessed(cluster) && keepsNodes('tikv') ? (['other-files'] as const) : []),
+    ...(areOtherFilesGuessed(described) && keepsNodes('tikv') ? (['other-files'] as const) : []),
   ];
 });
 
@@ -41,9 +41,9 @@ function countOf({ instances }: Cluster, role: Role): number {
 }
 
 /** Returns true if the stores' disks hold an estimate for the files of other components, and nothing has measured any. */
-function areOtherFilesGuessed(cluster: Description): boolean {
-  if (cluster.colocated.size === 0 || cluster.demand.subject.plan === undefined) return false;
-  const disks = [...storeDisks(cluster).values()];
+function areOtherFilesGuessed(described: Description): boolean {
+  if (described.colocated.size === 0 || described.demand.subject.plan === undefined) return false;
+  const disks = [...storeDisks(described).values()];
   return disks.some(({ otherBytes }) => otherBytes > 0) && !disks.some((disk) => disk.isOtherMeasured);
 }
 
@@ -52,39 +52,42 @@ function areOtherFilesGuessed(cluster: Description): boolean {
  * a machine, so the CPU of any scope may rest on the guess for another role.
  */
 export function guessedLoadIn(
-  cluster: Description,
+  described: Description,
   resource: Resource,
   scope: string,
 ): GuessedLoad | undefined {
-  const loads = guessedLoadsOf(cluster).filter(
+  const loads = guessedLoadsOf(described).filter(
     (load) => resource === (load === 'other-files' ? 'disk-space' : 'cpu'),
   );
-  const role = cluster.nodes.find(({ id }) => id === scope)?.role ?? scope;
+  const role = described.nodes.find(({ id }) => id === scope)?.role ?? scope;
   return loads.find((load) => load === role) ?? loads[0];
 }
 
 /** Returns the cluster with all its guesses at their low ends. Its nodes are the same objects, and it has no guess left. */
-export const atLowEnd = remembered((cluster: Description): Description => {
-  const atLowEnds = guessedLoadsOf(cluster);
-  const { source, demand } = cluster;
+export const atLowEnd = remembered((described: Description): Description => {
+  const atLowEnds = guessedLoadsOf(described);
+  const { source, demand } = described;
   const { subject } = demand;
-  if (atLowEnds.length === 0) return cluster;
+  if (atLowEnds.length === 0) return described;
   const lowered = (plan: Plan | undefined) => plan && { ...plan, atLowEnds };
   const low: Description = {
-    ...cluster,
+    ...described,
     source: { ...source, plan: lowered(source.plan) },
     demand: withForecast(demandOf({ ...subject, plan: lowered(subject.plan) }), demand.forecast),
   };
   return atLowEnds.includes('other-files') ? withoutColocatedBytes(low) : low;
 });
 
-function withoutColocatedBytes(cluster: Description): Description {
-  return withFigures({ ...cluster, colocated: new Map() }, (described) => {
-    const sharers = storesOnSameDisk(cluster.stores, described);
-    const freedBytes = sum(sharers.map(({ node }) => cluster.colocated.get(node.id)?.bytes ?? 0));
+function withoutColocatedBytes(described: Description): Description {
+  return withFigures({ ...described, colocated: new Map() }, (describedStore) => {
+    const sharers = storesOnSameDisk(described.stores, describedStore);
+    const freedBytes = sum(sharers.map(({ node }) => described.colocated.get(node.id)?.bytes ?? 0));
     // The free space stops at 0, so a disk may get back less than the guess.
-    const unusedBytes = described.store.capacityBytes - sum(sharers.map(({ store }) => store.usedBytes));
-    const availableBytes = Math.max(0, Math.min(described.store.availableBytes + freedBytes, unusedBytes));
+    const unusedBytes = describedStore.store.capacityBytes - sum(sharers.map(({ store }) => store.usedBytes));
+    const availableBytes = Math.max(
+      0,
+      Math.min(describedStore.store.availableBytes + freedBytes, unusedBytes),
+    );
     return freedBytes === 0 ? {} : { availableBytes, averageAvailableBytes: availableBytes };
   });
 }

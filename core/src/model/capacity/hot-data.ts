@@ -25,8 +25,8 @@ import { processesOf } from './fleet';
  * Returns the inputs, or none if the plan has no `workload.hotData` and there is no `fallback` for it. An unknown input is omitted, so the formulas that need it
  * have no value.
  */
-export function hotDataInputs(cluster: Description, fallback?: Quantity<'share'>): [string, GivenValue][] {
-  const { subject, sheet } = cluster.demand;
+export function hotDataInputs(described: Description, fallback?: Quantity<'share'>): [string, GivenValue][] {
+  const { subject, sheet } = described.demand;
   const { hotData, replicaRead } = subject.plan?.workload ?? {};
   const hot = hotData?.value ?? fallback;
   if (hot === undefined) return [];
@@ -36,7 +36,7 @@ export function hotDataInputs(cluster: Description, fallback?: Quantity<'share'>
   const hotBytes = isShare ? dataBytes && times(dataBytes, hot) : atMost(hot, dataBytes?.mid);
   const hotShare = isShare ? atMost(hot, 1) : dataBytes && atMost(times(hot, exactly(1 / dataBytes.mid)), 1);
   const copies = copiesServingReads(subject);
-  const cacheSizes = readCacheSizes(cluster, copies === 1);
+  const cacheSizes = readCacheSizes(described, copies === 1);
   const knownCacheSizes = cacheSizes.filter((cache) => cache !== undefined);
   const unplannedSource = statedReplicaRead(subject.cluster)
     ? sourceOfVariable(replicaReadVariable)
@@ -65,14 +65,14 @@ function atMost({ low, mid, high }: Interval, max = Number.POSITIVE_INFINITY): I
  * Returns the size of the block cache of each TiKV that serves reads, in bytes. With `onlyLeaders`, a store is left out
  * if the placement rules allow no leaders on it.
  */
-function readCacheSizes(cluster: Description, onlyLeaders: boolean): (number | undefined)[] {
-  const { groups, rules } = placedFleetOf(cluster);
+function readCacheSizes(described: Description, onlyLeaders: boolean): (number | undefined)[] {
+  const { groups, rules } = placedFleetOf(described);
   const stores = groups.flatMap((group) => processesOf(group, 'tikv').map((process) => ({ group, process })));
   const copiesByStore = spreadCopies(stores, rules, { byDisk: false, isCrowded: false });
   const readShares = onlyLeaders
     ? spreadLeaders(stores, copiesByStore, rules)
     : copiesByStore.map((copiesByRule) => sum([...copiesByRule.values()]));
-  const { cluster: clusterInFiles, plan } = cluster.demand.subject;
+  const { cluster: clusterInFiles, plan } = described.demand.subject;
   const cacheBytesById = new Map(
     [...idleNeeds(clusterInFiles, plan)].map(([{ id }, { cacheBytes }]) => [id, cacheBytes]),
   );

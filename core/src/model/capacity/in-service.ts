@@ -5,10 +5,10 @@ import { placedFleetOf } from './assumed-domains';
 import { type Fleet, groupsWith } from './fleet';
 
 /** Returns the fleet without the nodes that a file shows as down or leaving. */
-export const fleetInService = remembered((cluster: Description): Fleet => {
-  const fleet = placedFleetOf(cluster);
-  const out = outOfService(cluster);
+export const fleetInService = remembered((described: Description): Fleet => {
+  const fleet = placedFleetOf(described);
+  const out = outOfService(described);
   if (out.length === 0) return fleet;
-  const serving = cluster.nodes.filter((node) => !out.includes(node));
+  const serving = described.nodes.filter((node) => !out.includes(node));
   return { rules: fleet.rules, tolerance: fleet.tolerance, groups: groupsWith(fleet.groups, serving) };
 });

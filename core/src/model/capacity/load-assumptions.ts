@@ -23,41 +23,41 @@ const messages = {
 
 const roles = ['tidb', 'tikv', 'tiflash'] as const;
 
-function knowsCpu(cluster: Description, role: SizedRole): boolean {
+function knowsCpu(described: Description, role: SizedRole): boolean {
   // Without a figure for TiFlash's queries, only the CPU for its writes is known, which is not enough to judge it.
-  if (role === 'tiflash' && !knowsTiflashCpu(cluster.demand.subject.plan)) return false;
-  return usagesWithAllNodes(cluster).some(
+  if (role === 'tiflash' && !knowsTiflashCpu(described.demand.subject.plan)) return false;
+  return usagesWithAllNodes(described).some(
     ({ component, resource }) => resource === 'cpu' && roleOf(component) === role,
   );
 }
 
-export function loadAssumptions(cluster: Description): Message[] {
-  const observed = cluster.demand.subject.plan?.observed;
-  const quota = quotaNoteOf(cluster.demand.subject);
+export function loadAssumptions(described: Description): Message[] {
+  const observed = described.demand.subject.plan?.observed;
+  const quota = quotaNoteOf(described.demand.subject);
   const estimatedRoles = roles.filter(
-    (role) => knowsCpu(cluster, role) && observed?.[`${role}Cpu`] === undefined,
+    (role) => knowsCpu(described, role) && observed?.[`${role}Cpu`] === undefined,
   );
   return [
-    ...(usagesWithAllNodes(cluster).some(isHardLimit) ? [message(messages.loadDivision)] : []),
+    ...(usagesWithAllNodes(described).some(isHardLimit) ? [message(messages.loadDivision)] : []),
     ...estimatedRoles.map((role) => message(messages.cpuEstimated, { scope: scopeName(role), key: role })),
-    ...(quota && knowsCpu(cluster, 'tikv') ? [quota.sentence] : []),
-    ...uncheckedLoad(cluster),
+    ...(quota && knowsCpu(described, 'tikv') ? [quota.sentence] : []),
+    ...uncheckedLoad(described),
   ];
 }
 
 /** Returns the roles of the cluster whose CPU use is unknown. */
-export function rolesWithUnknownCpu(cluster: Description): SizedRole[] {
+export function rolesWithUnknownCpu(described: Description): SizedRole[] {
   const isDeployed = {
-    tidb: !cluster.demand.subject.isTikvAlone,
+    tidb: !described.demand.subject.isTikvAlone,
     tikv: true,
-    tiflash: cluster.nodes.some(({ role }) => role === 'tiflash'),
+    tiflash: described.nodes.some(({ role }) => role === 'tiflash'),
   };
-  return roles.filter((role) => isDeployed[role] && !knowsCpu(cluster, role));
+  return roles.filter((role) => isDeployed[role] && !knowsCpu(described, role));
 }
 
 /** Returns a message that names the roles whose CPU use is unknown, if there are any. */
-export function uncheckedLoad(cluster: Description): Message[] {
-  const uncheckedRoles = rolesWithUnknownCpu(cluster);
+export function uncheckedLoad(described: Description): Message[] {
+  const uncheckedRoles = rolesWithUnknownCpu(described);
   const planKeys = uncheckedRoles
     .map((role) => (role === 'tiflash' ? 'workload.analytics' : `observed.${role}Cpu`))
     .join(', ');

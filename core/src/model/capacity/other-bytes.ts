@@ -25,12 +25,12 @@ type OtherBytes = Pick<StoreDisk, 'otherBytes' | 'growingBytes'>;
  * Returns the fleet of the cluster with the other bytes on its disks. A group is split if its machines differ in
  * these bytes.
  */
-export const fleetWithOtherBytes = remembered((cluster: Description): Fleet => {
-  const fleet = fleetOf(cluster);
-  const disks = storeDisks(cluster);
+export const fleetWithOtherBytes = remembered((described: Description): Fleet => {
+  const fleet = fleetOf(described);
+  const disks = storeDisks(described);
   if (![...disks.values()].some(({ otherBytes }) => otherBytes > 0)) return fleet;
   // The fraction of a disk that may be filled.
-  const usableShare = cluster.demand.sheet.value('usable_share')?.mid || 1;
+  const usableShare = described.demand.sheet.value('usable_share')?.mid || 1;
   const groupingKeyOf = ({ id }: Node) => {
     const disk = disks.get(id);
     return disk?.isMeasured

@@ -67,17 +67,17 @@ const today: Outlook = { month: 0, end: 'mid' };
  * undefined if the amount of data or the size of a disk is unknown, unless the plan file states their fill.
  */
 export function roomAfter(
-  { cluster, needsSample }: { readonly cluster: Description; readonly needsSample: boolean },
+  { described, needsSample }: { readonly described: Description; readonly needsSample: boolean },
   lost: ReadonlySet<Node>,
   component: StoreComponent,
   outlook = today,
 ): RepairRoom | undefined {
-  const addedBytes = addedBytesOf(cluster.demand, component, outlook, copyBytesOf(cluster, component));
+  const addedBytes = addedBytesOf(described.demand, component, outlook, copyBytesOf(described, component));
   const lostStores = [...lost]
     .flatMap(({ id, role }) => (role === 'tikv' || role === 'tiflash' ? id : []))
     .sort();
-  return cached(roomCache(cluster), `${component} ${needsSample} ${addedBytes} ${lostStores}`, () =>
-    roomWith(cluster, needsSample, lost, component, addedBytes),
+  return cached(roomCache(described), `${component} ${needsSample} ${addedBytes} ${lostStores}`, () =>
+    roomWith(described, needsSample, lost, component, addedBytes),
   );
 }
 
@@ -86,31 +86,31 @@ const roomCache = remembered((_: Description) => new Map<string, RepairRoom | un
 
 /** Returns the room once one copy of all data has grown by `addedBytes`. */
 function roomWith(
-  cluster: Description,
+  described: Description,
   needsSample: boolean,
   lost: ReadonlySet<Node>,
   component: StoreComponent,
   addedBytes: number,
 ): RepairRoom | undefined {
-  const stores = cluster.stores.filter(({ node }) => componentOf(node) === component);
-  const copyBytes = copyBytesOf(cluster, component) + addedBytes;
+  const stores = described.stores.filter(({ node }) => componentOf(node) === component);
+  const copyBytes = copyBytesOf(described, component) + addedBytes;
   const hasSizes = stores.every(({ store }) => store.capacityBytes > 0);
-  const hasStatedFill = component === 'tikv' && statedFillOf(cluster.demand.subject) !== undefined;
+  const hasStatedFill = component === 'tikv' && statedFillOf(described.demand.subject) !== undefined;
   if (!(copyBytes > 0) || !(hasSizes || hasStatedFill)) return undefined;
-  const lowSpaceRatio = diskLimitsOf(cluster).lowSpace;
+  const lowSpaceRatio = diskLimitsOf(described).lowSpace;
   // A group is a set of equal machines, so the formulas compute only one machine of each group. A `StoreOfGroup` is a
   // store on that machine. Its `process` has an `index`, which selects the same store on each of `group.machines`.
-  const { groups, rules } = fleetWithOtherBytes(cluster);
+  const { groups, rules } = fleetWithOtherBytes(described);
   // The replicas of a lost store stay where they are if PD cannot rebuild them. A store that is emptied still serves.
   const isRebuilt = component !== 'tikv' || repairableData(rules) !== 'none';
-  const moved = isRebuilt ? new Set([...lost, ...outOfService(cluster)]) : absentNodes(cluster).leaving;
+  const moved = isRebuilt ? new Set([...lost, ...outOfService(described)]) : absentNodes(described).leaving;
   const remainingGroups = groupsWith(
     groups,
     stores.flatMap(({ node }) => (moved.has(node) ? [] : node)),
   );
   const scoreInputs = { copyBytes, lowSpaceRatio };
   // On a small disk, or with a raised reserve, TiKV may refuse writes before PD stops the repair.
-  const fullAt = Math.min(lowSpaceRatio, component === 'tikv' ? writableShare(cluster.demand) : 1);
+  const fullAt = Math.min(lowSpaceRatio, component === 'tikv' ? writableShare(described.demand) : 1);
   const byFormulas = placedCopies(remainingGroups, rules, scoreInputs);
   // Below this fill, the state is `ample` and no figure is shown.
   const notableFill = Math.min(busyShare, fullAt - imbalance);
@@ -120,7 +120,7 @@ function roomWith(
   const heldBeforeByNode = heldByNode(placedBefore);
   const heldBefore = ({ group, process: store }: StoreOfGroup) =>
     heldBeforeByNode.get(group.machines[0]?.[store.index]) ?? 0;
-  const dumpedShares = dumpedSharesOf(cluster);
+  const dumpedShares = dumpedSharesOf(described);
   // A store receives copies if it will hold more than it does now. What it holds now comes from the formulas, or from
   // its Region count in a dump.
   const receivesCopies = ({ group, process: store, held }: StoreWithCopies) =>
@@ -134,7 +134,7 @@ function roomWith(
   // the disk, and the remaining stores can use its free space.
   const fillOf = (placedStore: StoreWithCopies) => {
     const { group, process: store } = placedStore;
-    const sharing = storeDisks(cluster).get(group.machines[0]?.[store.index]?.id ?? '')?.sharedBy ?? [];
+    const sharing = storeDisks(described).get(group.machines[0]?.[store.index]?.id ?? '')?.sharedBy ?? [];
     const goneStores = sharing.filter((node) => moved.has(node));
     const bytesOfGoneStores = sum(
       goneStores.map((node) => bytesOn(placedStore, heldBeforeByNode.get(node) ?? 0)),
@@ -155,7 +155,7 @@ function roomWith(
     (sumOverStores((placedStore) => diskOf(placedStore.group, placedStore.process)) || 1);
   const meanFillBefore = Math.min(1, meanFillOf(heldBefore));
   const figures = {
-    growth: copyBytes / copyBytesOf(cluster, component),
+    growth: copyBytes / copyBytesOf(described, component),
     meanFillBefore,
     meanFill: Math.max(
       meanFillBefore,
@@ -197,7 +197,7 @@ function roomWith(
     dependsOnOrder: needsSample && !endsInAnyOrder(crowded, rules, freeBytes),
     isUsedUp:
       component === 'tikv' &&
-      isBeyond(crowdedFill, lowSpaceRatio - (cluster.demand.sheet.value('placeholder_share')?.mid ?? 0)),
+      isBeyond(crowdedFill, lowSpaceRatio - (described.demand.sheet.value('placeholder_share')?.mid ?? 0)),
     overflow,
   };
 }

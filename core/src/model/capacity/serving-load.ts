@@ -43,8 +43,8 @@ const now: Outlook = { month: 0, end: 'mid' };
  * The fullness of unequal disks decides how PD divides the writes, so `onHardLimits` has a load on the disks too. It is
  * the one that `size` uses, so that both give the same figures.
  */
-const loadsToday = remembered((cluster: Description): Record<'onDisks' | 'onHardLimits', Load[]> => {
-  const { demand, data, classes } = cluster;
+const loadsToday = remembered((described: Description): Record<'onDisks' | 'onHardLimits', Load[]> => {
+  const { demand, data, classes } = described;
   const diskWorks = (['tikv', 'tiflash'] as const)
     .filter(
       (component) =>
@@ -58,7 +58,7 @@ const loadsToday = remembered((cluster: Description): Record<'onDisks' | 'onHard
         amount: () => data.regions * copyBytesOn(data, component),
         shareByCopies: 1,
         copies: 1,
-        limit: diskLimitsOf(cluster).lowSpace,
+        limit: diskLimitsOf(described).lowSpace,
         typicalCapacity: undefined,
       }),
     );
@@ -66,7 +66,7 @@ const loadsToday = remembered((cluster: Description): Record<'onDisks' | 'onHard
   const hardWorks = demand.works.filter(
     ({ resource, isDeadline }) => hardLimits.includes(resource) && !isDeadline,
   );
-  const loadsFor = (works: readonly Work[]) => loadsOf(works, fleetOf(cluster).groups, now);
+  const loadsFor = (works: readonly Work[]) => loadsOf(works, fleetOf(described).groups, now);
   return {
     onDisks: loadsFor(diskWorks),
     onHardLimits:
@@ -82,36 +82,36 @@ const loadsToday = remembered((cluster: Description): Record<'onDisks' | 'onHard
  * - the companions, because the callers do not track their failures.
  */
 export function servingLoad(
-  cluster: Description,
+  described: Description,
   serving: readonly Node[],
-  rebuiltShareOf: (node: Node) => number = () => (settingAgainstRepair(cluster) ? 0 : 1),
+  rebuiltShareOf: (node: Node) => number = () => (settingAgainstRepair(described) ? 0 : 1),
 ): Usage[] {
-  const { onDisks, onHardLimits } = loadsToday(cluster);
+  const { onDisks, onHardLimits } = loadsToday(described);
   if (onDisks.length + onHardLimits.length === 0) return [];
-  const situation = situationWith(cluster, serving, rebuiltShareOf);
+  const situation = situationWith(described, serving, rebuiltShareOf);
   return [...usagesOf(situation, onDisks), ...usagesOf(situation, onHardLimits).filter(isHardLimit)].filter(
     ({ component, isAssumed }) =>
       component !== 'pd' &&
       !isCompanion(component) &&
-      (!isAssumed || cluster.demand.subject.shapes[roleOf(component)].cpuCores !== undefined),
+      (!isAssumed || described.demand.subject.shapes[roleOf(component)].cpuCores !== undefined),
   );
 }
 
 function situationWith(
-  cluster: Description,
+  described: Description,
   serving: readonly Node[],
   rebuiltShareOf: (node: Node) => number,
 ): Situation {
-  const { groups, rules } = fleetWithOtherBytes(cluster);
+  const { groups, rules } = fleetWithOtherBytes(described);
   const servingGroups = groupsWith(groups, serving);
   const isServing = new Set(serving.map(({ id }) => id));
-  const absent = cluster.nodes.filter(({ id }) => !isServing.has(id));
+  const absent = described.nodes.filter(({ id }) => !isServing.has(id));
   const withAway = (away: readonly Node[]) => {
     const awayGroups = groupsWith(groups, away);
     const repair = {
-      way: repairWayOf(cluster.demand.subject),
-      lowSpace: diskLimitsOf(cluster).lowSpace,
-      before: () => situationWithAllNodes(cluster),
+      way: repairWayOf(described.demand.subject),
+      lowSpace: diskLimitsOf(described).lowSpace,
+      before: () => situationWithAllNodes(described),
     };
     const isRepair = nodeCount([...servingGroups, ...awayGroups], 'tikv') < nodeCount(groups, 'tikv');
     return situationOf(rules, servingGroups, isRepair ? repair : undefined, awayGroups);
@@ -124,11 +124,13 @@ function situationWith(
 }
 
 const situationWithAllNodes = remembered(
-  (cluster: Description): Situation => situationWith(cluster, cluster.nodes, () => 0),
+  (described: Description): Situation => situationWith(described, described.nodes, () => 0),
 );
 
 /** Returns `servingLoad` with all nodes up. */
-export const usagesWithAllNodes = remembered((cluster: Description) => servingLoad(cluster, cluster.nodes));
+export const usagesWithAllNodes = remembered((described: Description) =>
+  servingLoad(described, described.nodes),
+);
 
 /** The load after a loss. */
 export interface LoadAfter {
@@ -143,7 +145,7 @@ export interface LoadAfter {
  * lost too. PD rebuilds no replica of the lost nodes that are `returning`.
  */
 export function loadAfter(
-  cluster: Description,
+  described: Description,
   lost: ReadonlySet<Node>,
   possiblyLost: ReadonlySet<Node>,
   returning?: ReadonlySet<Node>,
@@ -157,7 +159,7 @@ export function loadAfter(
   };
   return {
     busy: busiestFirst(
-      withStandings(cluster, (one) => {
+      withStandings(described, (one) => {
         const causeOf = causeReader(one, () => one.nodes.filter((node) => !lost.has(node)));
         return hardUsagesWithout(one, lost, returning).flatMap((usage) =>
           overloadsByScope(usage).map((part) => ({ ...part, ...(lost.size > 0 && causeOf(usage, part)) })),
@@ -165,16 +167,16 @@ export function loadAfter(
       }),
     ),
     possiblyOverloadedRoles:
-      overloadedRolesIn(cluster).length === 0 ? [] : overloadedRolesIn(atLowEnd(cluster)),
+      overloadedRolesIn(described).length === 0 ? [] : overloadedRolesIn(atLowEnd(described)),
   };
 }
 
 /** Returns a function that says why a part of a usage is busy on the `serving` nodes, unless they simply are fewer. */
 export function causeReader(
-  cluster: Description,
+  described: Description,
   serving: () => readonly Node[],
 ): (usage: Usage, part: Overload) => Pick<Overload, 'dueTo'> {
-  const withoutRepair = once(() => servingLoad(cluster, serving(), () => 0));
+  const withoutRepair = once(() => servingLoad(described, serving(), () => 0));
   return ({ component, resource }, { scope, within, at }) => {
     if (at < busyShare) return {};
     const partsIn = (usages: readonly Usage[]) =>
@@ -182,7 +184,9 @@ export function causeReader(
         .filter((one) => one.component === component && one.resource === resource)
         .flatMap(overloadsByScope);
     if (
-      partsIn(usagesWithAllNodes(cluster)).some((one) => one.scope === scope && Math.abs(one.at - at) < 1e-6)
+      partsIn(usagesWithAllNodes(described)).some(
+        (one) => one.scope === scope && Math.abs(one.at - at) < 1e-6,
+      )
     )
       return { dueTo: 'today' };
     if (within !== undefined) return { dueTo: 'application' };
@@ -198,13 +202,13 @@ export function causeReader(
  * the low end.
  */
 export function withStandings<Use extends Overload>(
-  cluster: Description,
-  usesIn: (cluster: Description) => readonly Use[],
+  described: Description,
+  usesIn: (described: Description) => readonly Use[],
 ): Use[] {
-  const lowUses = once(() => usesIn(atLowEnd(cluster)));
-  return usesIn(cluster).map((use) => {
+  const lowUses = once(() => usesIn(atLowEnd(described)));
+  return usesIn(described).map((use) => {
     const { scope, component, resource, at } = use;
-    const load = at >= busyShare ? guessedLoadIn(cluster, resource, component ?? scope) : undefined;
+    const load = at >= busyShare ? guessedLoadIn(described, resource, component ?? scope) : undefined;
     if (load === undefined) return use;
     // Another node may be the busiest at the low end.
     const ofResource = lowUses().filter((one) => one.resource === resource);
@@ -215,13 +219,13 @@ export function withStandings<Use extends Overload>(
     const high = factors && {
       high: low + ((at - low) * (factors.high - factors.low)) / (factors.mid - factors.low),
     };
-    return { ...use, guess: { ...guessOf(cluster, load), low, ...high } };
+    return { ...use, guess: { ...guessOf(described, load), low, ...high } };
   });
 }
 
 /** Returns the standing of a shortage that vanishes at the low end of `load`. */
-export function guessOf(cluster: Description, load: GuessedLoad): Guess {
-  const isProbable = usagesWithAllNodes(cluster).some(
+export function guessOf(described: Description, load: GuessedLoad): Guess {
+  const isProbable = usagesWithAllNodes(described).some(
     ({ component, resource, use }) => component === load && resource === 'cpu' && use > 1,
   );
   return { load, ...(isProbable && { isProbable }) };
@@ -229,20 +233,20 @@ export function guessOf(cluster: Description, load: GuessedLoad): Guess {
 
 /** Returns the use of the hard limits without the `lost` nodes. `returning` is as for `loadAfter`. */
 export function hardUsagesWithout(
-  cluster: Description,
+  described: Description,
   lost: ReadonlySet<Node>,
   returning?: ReadonlySet<Node>,
 ): readonly Usage[] {
-  if (!usagesWithAllNodes(cluster).some(isHardLimit)) return [];
+  if (!usagesWithAllNodes(described).some(isHardLimit)) return [];
   const key = [...lost]
     .map((node) => `${node.role} ${node.id}${returning?.has(node) ? ' returns' : ''}`)
     .sort()
     .join();
-  return cached(usageCache(cluster), key, () =>
+  return cached(usageCache(described), key, () =>
     servingLoad(
-      cluster,
-      cluster.nodes.filter((node) => !lost.has(node)),
-      (node) => (returning?.has(node) || settingAgainstRepair(cluster) ? 0 : 1),
+      described,
+      described.nodes.filter((node) => !lost.has(node)),
+      (node) => (returning?.has(node) || settingAgainstRepair(described) ? 0 : 1),
     ).filter(isHardLimit),
   );
 }
@@ -266,8 +270,8 @@ export function overloadsByScope(usage: Usage): [Overload] | [Overload, Overload
 }
 
 /** Returns true if the cores of a component are unknown, and typical machines would be overloaded after a failure. */
-export function mayBeOverloaded(cluster: Description): boolean {
-  const { demand } = cluster;
+export function mayBeOverloaded(described: Description): boolean {
+  const { demand } = described;
   const isCpuOfUnknownMachine = ({ component, resource }: Pick<Work, 'component' | 'resource'>) =>
     resource === 'cpu' &&
     delaysQueries(component) &&
@@ -275,7 +279,7 @@ export function mayBeOverloaded(cluster: Description): boolean {
   return (
     demand.works.some(isCpuOfUnknownMachine) &&
     exceedsAnyLimit(
-      placedFleetOf(cluster),
+      placedFleetOf(described),
       demand,
       now,
       (usage) => isCpuOfUnknownMachine(usage) && usage.isAssumed && usage.use > 1,

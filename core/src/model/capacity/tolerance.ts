@@ -34,16 +34,16 @@ export interface Tolerance {
 }
 
 /** Returns the tolerance that `objectives.survive` and `objectives.rebuild` ask for. By default, one machine may fail. */
-export function toleranceOf(cluster: Description): Tolerance {
-  const { plan } = cluster.demand.subject;
-  const application = applicationLabelsOf(cluster.network);
+export function toleranceOf(described: Description): Tolerance {
+  const { plan } = described.demand.subject;
+  const application = applicationLabelsOf(described.network);
   const survived = plan?.objectives.survive ?? unstatedSurvival.machines;
   const rebuilt = rebuiltLevelOf(plan, 'anywhere');
   return {
-    ...toleranceFor(cluster, survived),
+    ...toleranceFor(described, survived),
     ...(application && { application }),
     ...(rebuilt.value !== survived.value && {
-      rebuilt: { ...toleranceFor(cluster, rebuilt), isStated: rebuilt === plan?.objectives.rebuild },
+      rebuilt: { ...toleranceFor(described, rebuilt), isStated: rebuilt === plan?.objectives.rebuild },
     }),
   };
 }

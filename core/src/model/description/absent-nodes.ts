@@ -29,11 +29,11 @@ export const absentNodes = remembered(({ nodes, stores, view }: Description): Ab
 });
 
 /** Returns the nodes that are silent or leaving, in the order of the files. */
-export function outOfService(cluster: Description): Node[] {
-  const { silent, leaving } = absentNodes(cluster);
+export function outOfService(described: Description): Node[] {
+  const { silent, leaving } = absentNodes(described);
   return silent.size + leaving.size === 0
     ? []
-    : cluster.nodes.filter((node) => silent.has(node) || leaving.has(node));
+    : described.nodes.filter((node) => silent.has(node) || leaving.has(node));
 }
 
 /**

@@ -66,14 +66,14 @@ export function withColocatedBytes(
   colocated: ReadonlyMap<string, ColocatedBytes>,
 ): readonly DescribedStore[] {
   if (colocated.size === 0) return stores;
-  return stores.map((described) => {
+  return stores.map((describedStore) => {
     const colocatedBytes = sum(
-      storesOnSameDisk(stores, described).map(({ node }) => colocated.get(node.id)?.bytes ?? 0),
+      storesOnSameDisk(stores, describedStore).map(({ node }) => colocated.get(node.id)?.bytes ?? 0),
     );
-    const availableBytes = Math.max(0, described.store.availableBytes - colocatedBytes);
+    const availableBytes = Math.max(0, describedStore.store.availableBytes - colocatedBytes);
     return {
-      ...described,
-      store: { ...described.store, availableBytes, averageAvailableBytes: availableBytes },
+      ...describedStore,
+      store: { ...describedStore.store, availableBytes, averageAvailableBytes: availableBytes },
     };
   });
 }

@@ -156,19 +156,19 @@ export interface Description {
 /** A cache of descriptions by cluster and plan, because lens, hover and report ask for the same one. */
 const descriptionCache = new WeakMap<
   Cluster,
-  { readonly plan: Plan | undefined; readonly description: Description }[]
+  { readonly plan: Plan | undefined; readonly described: Description }[]
 >();
 
 /** Returns the description of a cluster. It never fails: unknown facts are assumed, and listed as assumptions. */
 export function describeCluster(cluster: Cluster, plan?: Plan): Description {
   const entries = descriptionCache.get(cluster) ?? [];
   const entry = entries.find((one) => one.plan === plan);
-  if (entry !== undefined) return entry.description;
-  const description = describeAnew(cluster, plan);
+  if (entry !== undefined) return entry.described;
+  const described = describeAnew(cluster, plan);
   // Findings judge a plan on the day of its figures, and sizing judges it today, so both versions are kept.
   const otherDay = entries.find((one) => one.plan?.root === plan?.root && one.plan?.today !== plan?.today);
-  descriptionCache.set(cluster, [{ plan, description }, ...(otherDay ? [otherDay] : [])]);
-  return description;
+  descriptionCache.set(cluster, [{ plan, described }, ...(otherDay ? [otherDay] : [])]);
+  return described;
 }
 
 /** Returns a description without caching it. `written` is the cluster as its files state it. */
@@ -303,7 +303,7 @@ function describeAnew(written: Cluster, plan: Plan | undefined): Description {
     view,
     stores,
     assumedLeaving,
-    storeById: new Map(stores.map((described) => [described.store.id, described])),
+    storeById: new Map(stores.map((describedStore) => [describedStore.store.id, describedStore])),
     colocated,
     schedulers,
     storeLimits: storeLimitsOf(cluster),

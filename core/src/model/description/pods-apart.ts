@@ -19,15 +19,15 @@ const provisos = {
 };
 
 /** Returns true if no allowed placement puts two Pods of one component on a Node. Assumed Nodes are always enough. */
-export function arePodsApart(cluster: Description): boolean {
-  return servingRoles.every((role) => mostOnNode(cluster, role) <= 1);
+export function arePodsApart(described: Description): boolean {
+  return servingRoles.every((role) => mostOnNode(described, role) <= 1);
 }
 
 /** Returns true if each Pod of the role has its own Node, without any assumption about the number of Nodes. */
-export function mustPodsBeApart(cluster: Description, role: Role): boolean {
-  const { nodes, podSets = [] } = cluster.source.cluster.kubernetes ?? {};
+export function mustPodsBeApart(described: Description, role: Role): boolean {
+  const { nodes, podSets = [] } = described.source.cluster.kubernetes ?? {};
   return (
-    mostOnNode(cluster, role) <= 1 &&
+    mostOnNode(described, role) <= 1 &&
     (nodes !== undefined ||
       podSets.every((set) => set.role !== role || set.instances.length < 2 || set.scheduling.mustBeApart))
   );
@@ -37,38 +37,38 @@ export function mustPodsBeApart(cluster: Description, role: Role): boolean {
  * Returns what must hold of the Pods' Nodes for the loss of a domain of this level to be survived, as a clause that follows
  * "if". It is undefined if that does not matter.
  */
-export function nodeProviso(cluster: Description, level: string): Message | undefined {
-  const { kubernetes } = cluster.source.cluster;
+export function nodeProviso(described: Description, level: string): Message | undefined {
+  const { kubernetes } = described.source.cluster;
   if (kubernetes === undefined) return undefined;
   // Some Node certainly has too many Pods, but only a guess says which.
-  if (cluster.crowdings?.length && rankOf(level) !== undefined) return message(provisos.elsewhere);
+  if (described.crowdings?.length && rankOf(level) !== undefined) return message(provisos.elsewhere);
   // Without a list of Nodes, the level `machine` stands for single Pods, and the answer calls them so.
   const isOfNodes = level === 'machine' ? kubernetes.nodes !== undefined : isMachineLevel(level);
-  if (!isOfNodes || !mayShareNodeFatally(cluster)) return undefined;
+  if (!isOfNodes || !mayShareNodeFatally(described)) return undefined;
   const mustShare = servingRoles.some((role) => leastOnFullestNode(kubernetes, role) > 1);
   return message(mustShare ? provisos.evenly : provisos.ownNodes);
 }
 
 /** Returns true if Pods whose Node is unknown may share one so that its loss stops the service. */
-const mayShareNodeFatally = remembered((cluster: Description): boolean => {
-  const { instances, replication } = cluster.demand.subject.cluster;
-  const { kubernetes } = cluster.source.cluster;
+const mayShareNodeFatally = remembered((described: Description): boolean => {
+  const { instances, replication } = described.demand.subject.cluster;
+  const { kubernetes } = described.source.cluster;
   const isLocated = ({ id, labels, plannedDomains = [] }: Instance) =>
     kubernetes?.nodeOfPod?.has(id) ||
     [...labels, ...plannedDomains].some(({ key, where }) => isMachineLevel(key) && where !== 'scheduling');
   const isFatal = (role: Role, leaves: (most: number, count: number) => boolean) => {
     const pods = instances.filter((pod) => pod.role === role);
-    const most = pods.every(isLocated) ? 1 : mostOnNode(cluster, role);
+    const most = pods.every(isLocated) ? 1 : mostOnNode(described, role);
     return most > 1 && !leaves(most, pods.length);
   };
   // PD keeps a majority off one Node if it sees three zones, or three Nodes.
   const zones = new Set(
-    cluster.stores.flatMap(({ store }) =>
+    described.stores.flatMap(({ store }) =>
       store.labels.flatMap(({ key, value }) => (isZoneLevel(key) ? value : [])),
     ),
   );
-  const seesNodes = cluster.levels.some(
-    (level) => isMachineLevel(level) && differsOnEachNode(cluster.source.cluster, level),
+  const seesNodes = described.levels.some(
+    (level) => isMachineLevel(level) && differsOnEachNode(described.source.cluster, level),
   );
   const replicas = replication.maxReplicas.value;
   const isSpreadOverNodes = (most: number, count: number) =>
@@ -77,7 +77,7 @@ const mayShareNodeFatally = remembered((cluster: Description): boolean => {
     kubernetes !== undefined &&
     (isFatal('pd', (most, count) => 2 * most < count) ||
       isFatal('tidb', (most, count) => most < count) ||
-      isFatal('tiproxy', (most, count) => most < count || cluster.source.plan?.proxy === undefined) ||
+      isFatal('tiproxy', (most, count) => most < count || described.source.plan?.proxy === undefined) ||
       isFatal('tikv', (most, count) => zones.size >= 3 || isSpreadOverNodes(most, count)))
   );
 });

@@ -184,11 +184,11 @@ export function storesOf(cluster: Cluster, inputs: StoreInputs): StoresSnapshot 
     nowMs,
     schedulers,
   );
-  const described = stores.map((entry) =>
+  const describedStores = stores.map((entry) =>
     slowStoreIds.has(entry.store.id) ? { ...entry, store: { ...entry.store, evictedAsSlow: true } } : entry,
   );
   return {
-    stores: described,
+    stores: describedStores,
     nowMs,
     assumptions: assumptionsOf(stores, dumped.length, heartbeats.length, inputs.data),
   };

@@ -14,26 +14,26 @@ import { messages } from './messages';
 import { type DescribedStore, filledStoreFigures, plannedFill, storesOnSameDisk } from './stores';
 
 /** Returns the cluster with these stores. */
-export function withStores(cluster: Description, stores: readonly DescribedStore[]): Description {
-  const view = clusterView({ ...cluster.view, stores: stores.map(({ store }) => store) });
+export function withStores(described: Description, stores: readonly DescribedStore[]): Description {
+  const view = clusterView({ ...described.view, stores: stores.map(({ store }) => store) });
   return {
-    ...cluster,
+    ...described,
     stores,
     view,
-    storeById: new Map(stores.map((described) => [described.store.id, described])),
+    storeById: new Map(stores.map((describedStore) => [describedStore.store.id, describedStore])),
   };
 }
 
 /** Returns the cluster with each store's fields overridden by what `figures` returns for it. */
 export function withFigures(
-  cluster: Description,
-  figures: (described: DescribedStore, storeIndex: number) => Partial<Store>,
+  described: Description,
+  figures: (describedStore: DescribedStore, storeIndex: number) => Partial<Store>,
 ): Description {
   return withStores(
-    cluster,
-    cluster.stores.map((described, storeIndex) => ({
-      ...described,
-      store: { ...described.store, ...figures(described, storeIndex) },
+    described,
+    described.stores.map((describedStore, storeIndex) => ({
+      ...describedStore,
+      store: { ...describedStore.store, ...figures(describedStore, storeIndex) },
     })),
   );
 }
@@ -42,21 +42,22 @@ export function withFigures(
  * Appends the nodes that only `other` has. New stores are empty, and an unknown disk is assumed to be like those of
  * the other stores.
  */
-export function withNodesOf(cluster: Description, other: Description): Description {
-  const existingIds = new Set(cluster.nodes.map(({ id }) => id));
-  const lastId = Math.max(0, ...cluster.stores.map(({ store }) => store.id));
-  const lastDisk = Math.max(0, ...cluster.stores.map(({ disk }) => disk));
+export function withNodesOf(described: Description, other: Description): Description {
+  const existingIds = new Set(described.nodes.map(({ id }) => id));
+  const lastId = Math.max(0, ...described.stores.map(({ store }) => store.id));
+  const lastDisk = Math.max(0, ...described.stores.map(({ disk }) => disk));
   const added = other.stores
     .filter(({ node }) => !existingIds.has(node.id))
     .map(({ node, store, disk }, index): DescribedStore => {
-      const existingCapacity = cluster.stores.find((one) => one.node.role === node.role)?.store.capacityBytes;
+      const existingCapacity = described.stores.find((one) => one.node.role === node.role)?.store
+        .capacityBytes;
       // If the existing disks are of unknown size (0), the new one must be too, because PD's scores for a known and
       // an unknown disk cannot be compared.
       const capacity = existingCapacity === 0 ? 0 : store.capacityBytes || (existingCapacity ?? 0);
       const empty = {
         ...blankStore,
         ...filledStoreFigures(capacity, undefined, 1),
-        lastHeartbeatMs: cluster.view.nowMs,
+        lastHeartbeatMs: described.view.nowMs,
       };
       return {
         node,
@@ -67,19 +68,19 @@ export function withNodesOf(cluster: Description, other: Description): Descripti
         isListed: true,
       };
     });
-  const nodes = [...cluster.nodes, ...other.nodes.filter(({ id }) => !existingIds.has(id))];
-  const hardware = new Map([...hardwareOnNetworkOf(cluster, other), ...cluster.hardware]);
+  const nodes = [...described.nodes, ...other.nodes.filter(({ id }) => !existingIds.has(id))];
+  const hardware = new Map([...hardwareOnNetworkOf(described, other), ...described.hardware]);
   const colocated = new Map([
     ...[...other.colocated].filter(([id]) => !existingIds.has(id)),
-    ...cluster.colocated,
+    ...described.colocated,
   ]);
-  const network = { ...cluster.network, later: [...(cluster.network.later ?? []), other.network] };
-  return withStores({ ...cluster, nodes, hardware, colocated, network }, [...cluster.stores, ...added]);
+  const network = { ...described.network, later: [...(described.network.later ?? []), other.network] };
+  return withStores({ ...described, nodes, hardware, colocated, network }, [...described.stores, ...added]);
 }
 
-/** Returns the hardware of `other`. If its files state no bandwidth, as a scale-out file does not, that of `cluster` holds. */
-function hardwareOnNetworkOf(cluster: Description, other: Description): Description['hardware'] {
-  const [{ plan }, joining] = [cluster.demand.subject, other.demand.subject];
+/** Returns the hardware of `other`. If its files state no bandwidth, as a scale-out file does not, that of `described` holds. */
+function hardwareOnNetworkOf(described: Description, other: Description): Description['hardware'] {
+  const [{ plan }, joining] = [described.demand.subject, other.demand.subject];
   const inherits = plan?.network.bandwidth !== undefined && joining.plan?.network.bandwidth === undefined;
   return inherits ? hardwareOf(joining.cluster, plan) : other.hardware;
 }
@@ -89,54 +90,54 @@ function hardwareOnNetworkOf(cluster: Description, other: Description): Descript
  * number of Regions. Each overrides the plan and the dumps.
  */
 export function withDataAmount(
-  cluster: Description,
+  described: Description,
   fill: number | undefined,
   regions: number | undefined,
 ): Description {
-  const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
-  if ((fill ?? regions) === undefined || tikv.length === 0) return cluster;
+  const tikv = described.stores.filter(({ node }) => node.role === 'tikv');
+  if ((fill ?? regions) === undefined || tikv.length === 0) return described;
   const capacityOf = ({ store }: DescribedStore) =>
     store.capacityBytes || (fill === undefined ? 0 : assumedDiskBytes);
-  const storeCountOnDisk = (described: DescribedStore) => storesOnSameDisk(tikv, described).length;
+  const storeCountOnDisk = (describedStore: DescribedStore) => storesOnSameDisk(tikv, describedStore).length;
   const copies = copiesOf(
-    cluster.classes,
+    described.classes,
     tikv.length,
     tikv.map(({ store }) => store),
   );
   const totalCapacity = tikv.reduce((sum, one) => sum + capacityOf(one) / storeCountOnDisk(one), 0);
   const bytesOfOneCopy =
-    fill === undefined ? cluster.data.regions * cluster.data.copyBytes : (totalCapacity * fill) / copies;
-  const regionCount = Math.max(1, Math.round(regions ?? regionsFor(cluster, bytesOfOneCopy)));
-  const { assumedFill } = cluster.data;
+    fill === undefined ? described.data.regions * described.data.copyBytes : (totalCapacity * fill) / copies;
+  const regionCount = Math.max(1, Math.round(regions ?? regionsFor(described, bytesOfOneCopy)));
+  const { assumedFill } = described.data;
   const data: Data = {
     ...(fill === undefined && assumedFill !== undefined && { assumedFill, hasFixedRegions: true }),
     regions: regionCount,
     copyBytes: bytesOfOneCopy / regionCount,
-    writeNodeBytes: cluster.data.writeNodeBytes,
-    isAssumed: fill === undefined && cluster.data.isAssumed,
+    writeNodeBytes: described.data.writeNodeBytes,
+    isAssumed: fill === undefined && described.data.isAssumed,
     ...(fill !== undefined && { isReplaced: true }),
   };
   const fillPerStore = plannedFill({ data, copies }, tikv.length);
   // A given or assumed fill covers the whole disk, so the colocated processes must not be counted again.
   const colocated: Description['colocated'] =
-    fill === undefined && !data.isAssumed ? cluster.colocated : new Map();
+    fill === undefined && !data.isAssumed ? described.colocated : new Map();
   const refilled = withColocatedBytes(
-    tikv.map((described) => ({
-      ...described,
+    tikv.map((describedStore) => ({
+      ...describedStore,
       store: {
-        ...described.store,
-        ...filledStoreFigures(capacityOf(described), fillPerStore, storeCountOnDisk(described)),
+        ...describedStore.store,
+        ...filledStoreFigures(capacityOf(describedStore), fillPerStore, storeCountOnDisk(describedStore)),
       },
     })),
     colocated,
   );
-  const stores = cluster.stores.map((one) => refilled[tikv.indexOf(one)] ?? one);
+  const stores = described.stores.map((one) => refilled[tikv.indexOf(one)] ?? one);
   const outdatedTemplates: readonly unknown[] =
     fill === undefined ? [] : [messages.fillUnknown, messages.evenFill];
-  const assumptions = cluster.assumptions.filter(({ template }) => !outdatedTemplates.includes(template));
-  const dumps = cluster.dumps.filter((dump) => dump !== 'store' && dump !== 'region');
+  const assumptions = described.assumptions.filter(({ template }) => !outdatedTemplates.includes(template));
+  const dumps = described.dumps.filter((dump) => dump !== 'store' && dump !== 'region');
   return withStores(
-    { ...cluster, data, dumps, assumptions, colocated, regions: undefined, fewCopies: undefined },
+    { ...described, data, dumps, assumptions, colocated, regions: undefined, fewCopies: undefined },
     stores,
   );
 }

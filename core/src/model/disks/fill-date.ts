@@ -8,9 +8,9 @@ import type { Outlook } from '../sizing/work';
 import { judgedDiskWorkOf } from './account/stated-disks';
 
 /** Returns true if any TiKV disk is fuller than the fraction `maxFill`, with all nodes up. */
-export function isAnyDiskFullerThan(cluster: Description, maxFill: number, outlook: Outlook): boolean {
-  const work = judgedDiskWorkOf(cluster.demand, 'tikv');
+export function isAnyDiskFullerThan(described: Description, maxFill: number, outlook: Outlook): boolean {
+  const work = judgedDiskWorkOf(described.demand, 'tikv');
   if (work === undefined) return false;
   const loads = loadsOf([{ ...work, limit: maxFill }], [], outlook);
-  return usagesBeyond(situationAllUp(placedFleetOf(cluster)), loads).length > 0;
+  return usagesBeyond(situationAllUp(placedFleetOf(described)), loads).length > 0;
 }

@@ -45,20 +45,20 @@ export interface DiskFill {
 }
 
 /** Returns the fill of each store for which the files give one, the fullest first. A dump outranks the plan file, unless it is older. */
-export const diskFills = remembered((cluster: Description): readonly DiskFill[] => {
-  const measured = measuredFills(cluster);
-  return (measured.length > 0 ? measured : provedFills(cluster)).sort((a, b) => b.fill - a.fill);
+export const diskFills = remembered((described: Description): readonly DiskFill[] => {
+  const measured = measuredFills(described);
+  return (measured.length > 0 ? measured : provedFills(described)).sort((a, b) => b.fill - a.fill);
 });
 
-function measuredFills(cluster: Description): DiskFill[] {
-  const { subject } = cluster.demand;
-  if (!cluster.dumps.includes('store') || isDumpOutdated(subject.cluster, subject.plan)) return [];
-  const disks = storeDisks(cluster);
-  return cluster.stores.flatMap(({ node, store: { capacityBytes, availableBytes } }) => {
+function measuredFills(described: Description): DiskFill[] {
+  const { subject } = described.demand;
+  if (!described.dumps.includes('store') || isDumpOutdated(subject.cluster, subject.plan)) return [];
+  const disks = storeDisks(described);
+  return described.stores.flatMap(({ node, store: { capacityBytes, availableBytes } }) => {
     if (!disks.get(node.id)?.isMeasured) return [];
     const [fill, limits] = [
       1 - availableBytes / capacityBytes,
-      diskLimitsOf(cluster, capacityBytes, node.role),
+      diskLimitsOf(described, capacityBytes, node.role),
     ];
     return { node, fill, standing: 'measured', state: diskStateAt(limits, fill), limits, need: 0 };
   });
@@ -68,11 +68,11 @@ function measuredFills(cluster: Description): DiskFill[] {
  * Returns the planned fills. Guessed files can make a disk low on space, but they prove no refusal. A disk that is too full
  * without them gets that proved fill.
  */
-function provedFills(cluster: Description): DiskFill[] {
-  const fills = plannedFills(cluster);
-  if (fills.every(({ state }) => state === 'fine') || !guessedLoadsOf(cluster).includes('other-files'))
+function provedFills(described: Description): DiskFill[] {
+  const fills = plannedFills(described);
+  if (fills.every(({ state }) => state === 'fine') || !guessedLoadsOf(described).includes('other-files'))
     return fills;
-  const leastByNode = new Map(diskFills(atLowEnd(cluster)).map((least) => [least.node, least]));
+  const leastByNode = new Map(diskFills(atLowEnd(described)).map((least) => [least.node, least]));
   return fills.map((disk) => {
     const least = leastByNode.get(disk.node) ?? disk;
     if (least.state !== 'fine') return least;
@@ -82,14 +82,14 @@ function provedFills(cluster: Description): DiskFill[] {
 }
 
 /** Divides the planned data among the stores as PD does when the disks fill up. */
-function plannedFills(cluster: Description): DiskFill[] {
-  const copyBytes = { tikv: copyBytesOf(cluster, 'tikv'), tiflash: copyBytesOf(cluster, 'tiflash') };
+function plannedFills(described: Description): DiskFill[] {
+  const copyBytes = { tikv: copyBytesOf(described, 'tikv'), tiflash: copyBytesOf(described, 'tiflash') };
   if (copyBytes.tikv + copyBytes.tiflash === 0) return [];
-  const { groups, rules } = fleetWithOtherBytes(cluster);
-  const lowShare = statedLowShare(cluster);
-  const hasStatedFill = statedFillOf(cluster.demand.subject) !== undefined;
-  const writable = writableShare(cluster.demand);
-  const grown = Math.max(1, grownSinceFigures(cluster));
+  const { groups, rules } = fleetWithOtherBytes(described);
+  const lowShare = statedLowShare(described);
+  const hasStatedFill = statedFillOf(described.demand.subject) !== undefined;
+  const writable = writableShare(described.demand);
+  const grown = Math.max(1, grownSinceFigures(described));
   return proportionalCopies(groups, rules).flatMap((placed, index) => {
     const { group, process: store } = placed;
     const role = store.component;
@@ -99,9 +99,9 @@ function plannedFills(cluster: Description): DiskFill[] {
     if (copyBytes[role] === 0 || !(hasSize || (isTikv && hasStatedFill))) return [];
     const fillWith = ({ held }: StoreWithCopies, share = 1) =>
       (share * held * copyBytes[role] + foreignBytesOf(group, store)) / diskOf(group, store);
-    const disk = storeDisks(cluster).get(group.machines[0]?.[store.index]?.id ?? '');
+    const disk = storeDisks(described).get(group.machines[0]?.[store.index]?.id ?? '');
     const sizeBytes = (disk?.sizeBytes ?? 0) * (disk?.sharedBy.length ?? 1);
-    const limits = diskLimitsOf(cluster, sizeBytes, role);
+    const limits = diskLimitsOf(described, sizeBytes, role);
     const isStated = isTikv && lowShare !== undefined;
     // Used space includes TiKV's placeholder file, but an estimate of the data does not.
     const fill =
@@ -151,58 +151,61 @@ function statedLowShare({ demand: { subject }, data }: Description): number | un
  * Returns the fill of a TiKV's disk without guessed files, or that of the fullest one if `id` is undefined. The result is
  * undefined unless the plan states the used space.
  */
-export function fillWithoutGuess(cluster: Description, id?: string): number | undefined {
-  if (statedLowShare(cluster) === undefined) return undefined;
-  return diskFills(atLowEnd(cluster)).find(({ node }) => node.role === 'tikv' && node.id === (id ?? node.id))
-    ?.fill;
+export function fillWithoutGuess(described: Description, id?: string): number | undefined {
+  if (statedLowShare(described) === undefined) return undefined;
+  return diskFills(atLowEnd(described)).find(
+    ({ node }) => node.role === 'tikv' && node.id === (id ?? node.id),
+  )?.fill;
 }
 
 /** Returns the stores that are too full to accept writes. They still vote, and they serve reads. */
-export const refusingStores = remembered((cluster: Description): readonly Node[] =>
-  diskFills(cluster).flatMap(({ node, state }) => (state === 'refusing' ? node : [])),
+export const refusingStores = remembered((described: Description): readonly Node[] =>
+  diskFills(described).flatMap(({ node, state }) => (state === 'refusing' ? node : [])),
 );
 
 /** With less than this share of its disk free, a TiKV without a reserve is about to go down. */
 const lastFreeShare = 0.02;
 
 /** Returns the TiKV whose last heartbeat showed a full disk: they refuse writes, or have next to nothing free. */
-export function reportedFullStores(cluster: Description): Node[] {
-  if (!cluster.dumps.includes('store')) return [];
-  const full = diskFills(cluster).flatMap(({ node, standing, state, fill }) =>
+export function reportedFullStores(described: Description): Node[] {
+  if (!described.dumps.includes('store')) return [];
+  const full = diskFills(described).flatMap(({ node, standing, state, fill }) =>
     standing === 'measured' && (state === 'refusing' || fill >= 1 - lastFreeShare) ? node.id : [],
   );
-  return cluster.nodes.filter(({ id, role }) => role === 'tikv' && full.includes(id));
+  return described.nodes.filter(({ id, role }) => role === 'tikv' && full.includes(id));
 }
 
 /** Returns the least full of the refusing stores, if so many refuse that no Region has a quorum for its writes. */
-export function writeStopOf(cluster: Description): DiskFill | undefined {
-  const { shapes, copies } = cluster.demand.subject;
-  const refusing = diskFills(cluster).filter(({ state }) => state === 'refusing');
+export function writeStopOf(described: Description): DiskFill | undefined {
+  const { shapes, copies } = described.demand.subject;
+  const refusing = diskFills(described).filter(({ state }) => state === 'refusing');
   return shapes.tikv.count - refusing.length < majority(Math.floor(copies)) ? refusing.at(-1) : undefined;
 }
 
 /** Returns the fullest of a role's disks, if it is low on space or worse. */
-export function tooFullDisk(cluster: Description, role: 'tikv' | 'tiflash'): DiskFill | undefined {
-  return diskFills(cluster).find(({ node, state }) => node.role === role && state !== 'fine');
+export function tooFullDisk(described: Description, role: 'tikv' | 'tiflash'): DiskFill | undefined {
+  return diskFills(described).find(({ node, state }) => node.role === role && state !== 'fine');
 }
 
 /** Returns true if the planned data cannot fit on the disks of `role`, or of any role, even with all nodes up. */
-export function isOverfull(cluster: Description, role?: 'tikv' | 'tiflash'): boolean {
-  return diskFills(cluster).some(({ node, need }) => isBeyond(need, 1) && node.role === (role ?? node.role));
+export function isOverfull(described: Description, role?: 'tikv' | 'tiflash'): boolean {
+  return diskFills(described).some(
+    ({ node, need }) => isBeyond(need, 1) && node.role === (role ?? node.role),
+  );
 }
 
 /**
  * Returns the fullest disk of each role that is too full, in the form of a load. The `lost` stores are left out, unless
  * the data does not fit. A role whose disks are equally full is named as a whole.
  */
-export function diskOverloads(cluster: Description, lost: ReadonlySet<Node> = new Set()): Overload[] {
-  const counted = diskFills(cluster).filter(({ node, need }) => isBeyond(need, 1) || !lost.has(node));
+export function diskOverloads(described: Description, lost: ReadonlySet<Node> = new Set()): Overload[] {
+  const counted = diskFills(described).filter(({ node, need }) => isBeyond(need, 1) || !lost.has(node));
   return [...groupBy(counted, ({ node }) => node.role)].flatMap(([role, [fullest]]) => {
     const { node, fill, need, state, standing, withoutGuess } = fullest;
     if (state === 'fine' && !isBeyond(need, 1)) return [];
     const isEven =
       standing !== 'measured' &&
-      diskFills(cluster).every((other) => other.node.role !== role || !isBeyond(fill, other.fill));
+      diskFills(described).every((other) => other.node.role !== role || !isBeyond(fill, other.fill));
     const at = isBeyond(need, 1) ? need : Math.min(1, fill);
     const guess = withoutGuess !== undefined && {
       guess: { load: 'other-files', low: withoutGuess } as const,
@@ -213,13 +216,13 @@ export function diskOverloads(cluster: Description, lost: ReadonlySet<Node> = ne
 
 /** Returns the id and the fill of a component's fullest store in service, if a dump has measured it. */
 export function fullestInService(
-  cluster: Description,
+  described: Description,
   component: Component,
 ): { readonly scope: string; readonly use: number } | undefined {
-  if (!cluster.dumps.includes('store')) return undefined;
-  const absent = outOfService(cluster);
-  const fullest = diskFills(cluster).find(
+  if (!described.dumps.includes('store')) return undefined;
+  const absent = outOfService(described);
+  const fullest = diskFills(described).find(
     ({ node, standing }) => standing === 'measured' && node.role === component && !absent.includes(node),
   );
-  return fullest && { scope: fullest.node.id, use: fullest.fill * grownSinceFigures(cluster) };
+  return fullest && { scope: fullest.node.id, use: fullest.fill * grownSinceFigures(described) };
 }

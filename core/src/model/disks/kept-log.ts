@@ -31,9 +31,9 @@ export const longestOutageMinutes = 90 * 24 * 60;
 const rewriteBatchBytes = 128 * 1024;
 
 /** Returns the rule for a cluster's TiKV. `end` selects the estimate of the compression. */
-export function logRuleOf(cluster: Description, end: End = 'mid'): LogRule {
-  const { logGcBytesLimit: maxBytes, logGcCountLimit: maxEntries } = cluster.raftstore;
-  return { maxBytes, maxEntries, diskPerByte: logDiskPerByte(cluster, end) };
+export function logRuleOf(described: Description, end: End = 'mid'): LogRule {
+  const { logGcBytesLimit: maxBytes, logGcCountLimit: maxEntries } = described.raftstore;
+  return { maxBytes, maxEntries, diskPerByte: logDiskPerByte(described, end) };
 }
 
 /**

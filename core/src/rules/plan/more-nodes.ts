@@ -23,7 +23,7 @@ type Needed = Pick<Order, 'component' | 'add' | 'short' | 'because' | 'count' | 
  * nodes, such as `tikv_servers`.
  */
 export function moreNodesFix(
-  cluster: Description,
+  described: Description,
   needs: readonly Needed[],
   clusters: readonly Cluster[],
 ): Fix | undefined {
@@ -36,12 +36,12 @@ export function moreNodesFix(
   const usedAddresses = clusters.flatMap(({ instances }) =>
     instances.flatMap(({ host }) => host?.value ?? []),
   );
-  const edits = addNodes(cluster, orders, { usedAddresses });
+  const edits = addNodes(described, orders, { usedAddresses });
   if (edits === undefined) return undefined;
   const nodesText = orders
     .map((order) => `${missingCount(order)} ${componentNames[order.component]}`)
     .join(', ');
-  const sections = cluster.demand.subject.cluster.sections.filter(({ role }) =>
+  const sections = described.demand.subject.cluster.sections.filter(({ role }) =>
     orders.some(({ component }) => roleOf(component) === role),
   );
   return {

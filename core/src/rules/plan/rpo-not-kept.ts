@@ -17,13 +17,13 @@ export const rpoNotKept: Rule = {
     // DR auto-sync commits by its own rules, so the distribution of the voters does not decide the RPO.
     if (drAutoSyncOf(cluster, context) !== undefined) return;
     const { value: levelName, unit } = survive ?? unstatedSurvival.machines;
-    const description = describeCluster(cluster, context.plan);
-    const level = levelNamed(description.levels, levelName);
+    const described = describeCluster(cluster, context.plan);
+    const level = levelNamed(described.levels, levelName);
     const isMachineLevel = unit === 'machine';
     if (level === undefined && !isMachineLevel) return;
     // Find a data class whose Regions can lose their quorum when one domain fails. `all` is a Region's number of
     // voters.
-    const exposedVoters = votersBy(description, isMachineLevel ? undefined : level).find(
+    const exposedVoters = votersBy(described, isMachineLevel ? undefined : level).find(
       ({ all, maxInOneDomain }) => losesQuorum(maxInOneDomain, all),
     );
     if (exposedVoters === undefined) return;

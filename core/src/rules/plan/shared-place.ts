@@ -37,8 +37,8 @@ export const sharedPlace: Rule = {
       labels.some(({ key }) => isUnlisted(key) || (isMachineLevel(key) && labels.length < known.length)),
     );
     if (!addsPlace) return;
-    const description = describeCluster(cluster, plan);
-    const models = modelsToJudge(description, 'formulas');
+    const described = describeCluster(cluster, plan);
+    const models = modelsToJudge(described, 'formulas');
     if (models === undefined) return;
     const [{ byRole, levels }] = models;
     const judged = levelsFrom(levels, undefined).filter(
@@ -59,7 +59,7 @@ export const sharedPlace: Rule = {
         const label = machines
           .flatMap((machine) => plan.hosts.get(machine)?.labels ?? [])
           .findLast((one) => one.key.toLowerCase() === key.toLowerCase());
-        const fails = breachesBeforeRepair(description, after).some(
+        const fails = breachesBeforeRepair(described, after).some(
           ({ what, status }) => what === condition && status === 'failed',
         );
         if (!fails || machines.length < 2 || label === undefined || (role === 'stores' && !isUnlisted(key)))

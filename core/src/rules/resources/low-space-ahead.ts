@@ -31,34 +31,34 @@ export const lowSpaceAhead: Rule = {
   check: function* (cluster, context) {
     const sizing = clusterSizingOf(cluster, context);
     if (sizing === undefined) return;
-    const { description, maxDiskFill } = sizing;
-    const { forecast } = description.demand;
+    const { described, maxDiskFill } = sizing;
+    const { forecast } = described.demand;
     const growthAt = forecast.rates.growth?.at ?? forecast.data.events[0]?.event.place;
-    const isFull = (month: number) => isAnyDiskFullerThan(description, maxDiskFill, { month, end: 'mid' });
+    const isFull = (month: number) => isAnyDiskFullerThan(described, maxDiskFill, { month, end: 'mid' });
     if (growthAt === undefined || !isFull(monthsAhead)) return;
     const filled = firstTimeOf(isFull, forecast);
     // If the disks are already full today, `resources/low-space` reports that.
     if (filled === undefined || filled.month === 0) return;
     const days = Math.max(1, filled.daysLeft);
     const ms = days < 2 * monthDays ? (days / monthDays) * monthMs : Math.floor(days / monthDays) * monthMs;
-    const load = guessedLoadIn(description, 'disk-space', 'tikv');
+    const load = guessedLoadIn(described, 'disk-space', 'tikv');
     const isGuess =
-      load && !isAnyDiskFullerThan(atLowEnd(description), maxDiskFill, { month: monthsAhead, end: 'mid' });
+      load && !isAnyDiskFullerThan(atLowEnd(described), maxDiskFill, { month: monthsAhead, end: 'mid' });
     // The room for a repair usually ends earlier, and a later date would make the user order too late.
-    const isOrdered = proposedOrdersOf(description).some((order) => order.short && isOrderForSpace(order));
+    const isOrdered = proposedOrdersOf(described).some((order) => order.short && isOrderForSpace(order));
     if (isOrdered && unmetObjectives(cluster, context.plan).some(({ cause }) => cause === 'capacity')) return;
     yield {
       at: sectionKey(cluster, 'tikv'),
-      guess: isGuess ? guessNoteOf(description, { load }) : undefined,
+      guess: isGuess ? guessNoteOf(described, { load }) : undefined,
       // A duration would count from the day of the figures, but a reader counts from today.
       template: forecast.today
         ? tr('The disks stay below {share} until {time}. PD then puts no more replicas on them.')
         : tr('The disks reach {share} in about {time}. PD then puts no more replicas on them.'),
       args: {
         time: unhashed(forecast.today ? deadlineName(days, forecast.today) : printDuration(ms)),
-        share: printShare(diskLimitsOf(description).lowSpace),
+        share: printShare(diskLimitsOf(described).lowSpace),
       },
-      ...(isOrdered && firstOrderOf(description)),
+      ...(isOrdered && firstOrderOf(described)),
       related: [related(growthAt, tr('The planned growth.'))],
     };
   },

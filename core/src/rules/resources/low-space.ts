@@ -25,12 +25,12 @@ export const lowSpace: Rule = {
   judgesLoad: true,
   check: function* (cluster, context) {
     const sizing = clusterSizingOf(cluster, context);
-    const disk = sizing && tooFullDisk(sizing.description, 'tikv');
+    const disk = sizing && tooFullDisk(sizing.described, 'tikv');
     // If a dump gives the used space, the rule `state/low-space` reports each full store instead.
     if (sizing === undefined || disk === undefined || disk.standing === 'measured') return;
-    const { description, sheet, subject, maxDiskFill } = sizing;
+    const { described, sheet, subject, maxDiskFill } = sizing;
     const share = printShare(disk.limits.lowSpace);
-    const guess = guessedFullDisks(description);
+    const guess = guessedFullDisks(described);
     const place = { at: sectionKey(cluster, 'tikv'), related: [relatedPlannedData(sizing)], guess };
     const isRefusing = disk.state === 'refusing';
     if (isRefusing || statedFillOf(subject)) {
@@ -41,7 +41,7 @@ export const lowSpace: Rule = {
     const unit = dataUnitOf({ subject, sheet });
     const print = (bytes: number) => printInDataUnit(bytes, unit);
     const data = sheet.value('data');
-    const maxData = usableBytes(description, sheet, maxDiskFill);
+    const maxData = usableBytes(described, sheet, maxDiskFill);
     if (data === undefined || maxData === undefined) return;
     yield {
       ...place,
@@ -55,7 +55,7 @@ export const lowSpace: Rule = {
               'The planned {data} do not fit: these stores hold {fits} ({low}–{high} depending on compression) before PD counts them as {share} full and places nothing more. Add stores or disks.',
             ),
       args: {
-        data: dataAmount(data.mid * description.demand.growing.data(0, 'mid'), unit),
+        data: dataAmount(data.mid * described.demand.growing.data(0, 'mid'), unit),
         fits: print(maxData.mid),
         low: print(maxData.low),
         high: print(maxData.high),

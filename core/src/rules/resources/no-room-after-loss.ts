@@ -37,12 +37,12 @@ export const noRoomAfterLoss: Rule = {
   check: function* (cluster, context) {
     const sizing = clusterSizingOf(cluster, context);
     // If the data does not fit even without a loss, another rule reports that.
-    if (sizing === undefined || tooFullDisk(sizing.description, 'tikv')) return;
-    const { description } = sizing;
-    const [model] = modelsToJudge(description, 'formulas') ?? [];
+    if (sizing === undefined || tooFullDisk(sizing.described, 'tikv')) return;
+    const { described } = sizing;
+    const [model] = modelsToJudge(described, 'formulas') ?? [];
     // Collect the losses of stores after which PD's repair lacks disk space. The smallest failure domains come first.
     // `repair` says what blocks the repair, and is undefined if nothing does.
-    const blockedRepairs = wantedLosses(description, 'formulas')
+    const blockedRepairs = wantedLosses(described, 'formulas')
       .toReversed()
       .flatMap(({ losses }) => losses)
       .filter(({ domains: [{ stores, tiflash }] }) => stores.length + tiflash.length > 0)
@@ -60,14 +60,14 @@ export const noRoomAfterLoss: Rule = {
     // The finding is certain only if the repair is also blocked at the low estimate of the data, and if no placement
     // rule depends on assumed table sizes.
     const isCertain =
-      !(description.areSharesAssumed && cluster.placement !== undefined) &&
+      !(described.areSharesAssumed && cluster.placement !== undefined) &&
       repairAfter([model], [domain], { month: 0, end: 'low' }) !== undefined;
-    const level = component === 'tikv' ? zoneLevelOf(description) : undefined;
+    const level = component === 'tikv' ? zoneLevelOf(described) : undefined;
     yield {
       at:
         cluster.instances.find(({ id }) => id === firstLostNode?.id)?.head ?? sectionKey(cluster, component),
       severity: isCertain ? 'warning' : 'information',
-      guess: guess && guessNoteOf(description, guess),
+      guess: guess && guessNoteOf(described, guess),
       template: messages[cause],
       args: {
         failure: partName(domain.path, { withLevel: true }),
@@ -76,7 +76,7 @@ export const noRoomAfterLoss: Rule = {
             ? message(messages.add)
             : message(messages.addToEach, { level: levelName(level) }),
         name: componentNames[component],
-        ratio: printShare(diskLimitsOf(description).lowSpace),
+        ratio: printShare(diskLimitsOf(described).lowSpace),
       },
       related: [relatedPlannedData(sizing)],
     };

@@ -27,7 +27,7 @@ export const regionHeartbeats: Rule = {
       args: {
         regions: printNumber(Math.round(regions)),
         rate: printNumber(Math.round(heartbeats ?? regions / 60)),
-        advice: manyRegionsAdvice(sizing.description, tr('Make Regions larger.')),
+        advice: manyRegionsAdvice(sizing.described, tr('Make Regions larger.')),
       },
       related: [relatedPlannedData(sizing)],
     };

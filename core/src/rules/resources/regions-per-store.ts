@@ -11,7 +11,7 @@ export const regionsPerStore: Rule = {
   severity: 'warning',
   title: tr('Many Regions on one TiKV'),
   check: function* (cluster, context) {
-    const many = manyRegionsOf(cluster, () => clusterSizingOf(cluster, context)?.description);
+    const many = manyRegionsOf(cluster, () => clusterSizingOf(cluster, context)?.described);
     if (many === undefined) return;
     const { severity, text, store } = many;
     const sizing = store ? undefined : clusterSizingOf(cluster, context);

@@ -24,7 +24,7 @@ export interface ClusterSizing {
   readonly plan: Plan | undefined;
   readonly subject: Subject;
   readonly sheet: Sheet;
-  readonly description: Description;
+  readonly described: Description;
   /** The fraction of a disk that PD fills, minus TiKV's own reserve. */
   readonly maxDiskFill: number;
   /** Formats bytes in the units that the plan uses. */
@@ -38,8 +38,8 @@ export function clusterSizingOf(cluster: Cluster, { plan }: RuleContext): Cluste
   const cached = sizingCache.get(cluster);
   if (cached !== undefined && cached.plan === plan) return cached;
   if (plan === undefined && cluster.running === undefined) return undefined;
-  const description = describeCluster(cluster, plan);
-  const { subject, sheet } = description.demand;
+  const described = describeCluster(cluster, plan);
+  const { subject, sheet } = described.demand;
   if (!subject.workload.knowsData && statedFillOf(subject) === undefined) return undefined;
 
   // The family of units is decimal (GB) or binary (GiB).
@@ -48,8 +48,8 @@ export function clusterSizingOf(cluster: Cluster, { plan }: RuleContext): Cluste
     plan,
     subject,
     sheet,
-    description,
-    maxDiskFill: lowSpaceShare(description.demand),
+    described,
+    maxDiskFill: lowSpaceShare(described.demand),
     print: (bytes) => printBytes(bytes, unitFamily),
   };
   sizingCache.set(cluster, sizing);
@@ -74,11 +74,11 @@ export function relatedPlannedData({ plan, subject }: ClusterSizing): Related | 
 
 /** Returns today's use of a resource on the busiest node of a component, with all nodes up. */
 export function usageToday(
-  { description }: ClusterSizing,
+  { described }: ClusterSizing,
   component: Component,
   resource: Resource,
 ): Usage | undefined {
-  return usagesAllUp(placedFleetOf(description), description.demand, { month: 0, end: 'mid' }).find(
+  return usagesAllUp(placedFleetOf(described), described.demand, { month: 0, end: 'mid' }).find(
     (usage) => usage.component === component && usage.resource === resource,
   );
 }

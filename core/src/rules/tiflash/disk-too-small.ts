@@ -14,7 +14,7 @@ export const diskTooSmall: Rule = {
     const sizing = nodes.length === 0 ? undefined : clusterSizingOf(cluster, context);
     const neededBytes = sizing?.sheet.value('tiflash_storage')?.mid;
     if (sizing === undefined || neededBytes === undefined) return;
-    const disk = tooFullDisk(sizing.description, 'tiflash');
+    const disk = tooFullDisk(sizing.described, 'tiflash');
     if (disk === undefined) return;
     // Compute how many bytes of replicas would fill the fullest disk exactly to `low-space-ratio`.
     const usableBytes = (neededBytes * disk.limits.lowSpace) / disk.fill;

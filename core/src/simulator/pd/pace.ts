@@ -134,30 +134,30 @@ export class Pace implements Timing {
   private endMs: number;
 
   constructor(
-    private cluster: Description,
+    private described: Description,
     /** The number of real copies that one simulated copy represents. It takes as long to move as all of them. */
     private readonly weight: number,
   ) {
     [this.nowMs, this.endMs] = [0, 0];
-    const { stores } = cluster;
+    const { stores } = described;
     const storeIndexesWhere = (matches: (store: DescribedStore) => boolean) =>
       new Set(stores.flatMap((store, storeIndex) => (matches(store) ? [storeIndex] : [])));
     this.drained = storeIndexesWhere(({ state }) => state === 'Offline');
-    this.down = storeIndexesWhere(({ node }) => absentNodes(cluster).silent.has(node));
+    this.down = storeIndexesWhere(({ node }) => absentNodes(described).silent.has(node));
     this.spareBytesPerSecond = new Float64Array(stores.length).fill(Number.POSITIVE_INFINITY);
     this.nextReceiveMs = new Float64Array(stores.length);
     this.nextRemoveMs = new Float64Array(stores.length);
     this.nextSendMs = new Float64Array(stores.length);
     this.lineMs = new Float64Array(stores.length);
-    this.lines = new Lines(cluster);
-    this.configure(cluster);
+    this.lines = new Lines(described);
+    this.configure(described);
   }
 
   /** Applies the limits of this description from now on. */
-  configure(cluster: Description): void {
-    const { stores, storeLimits, data } = cluster;
-    this.cluster = cluster;
-    this.speeds = stores.map(({ node }) => cluster.hardware.get(node.id)?.copySpeed);
+  configure(described: Description): void {
+    const { stores, storeLimits, data } = described;
+    this.described = described;
+    this.speeds = stores.map(({ node }) => described.hardware.get(node.id)?.copySpeed);
     this.rates = stores.map(({ store, node }) => {
       const rateOf = (kind: LimitKind) => {
         const limit =
@@ -316,7 +316,7 @@ export class Pace implements Timing {
   }
 
   private snapshotOf({ sender, target, size }: Move): Snapshot {
-    return { sender, target, bytes: this.cluster.data.copyBytes * this.weight * size.bytes };
+    return { sender, target, bytes: this.described.data.copyBytes * this.weight * size.bytes };
   }
 
   /** Returns the bytes a second that a store's network and disk allow. A stated 0 counts as 1, to keep times finite. */
@@ -327,7 +327,7 @@ export class Pace implements Timing {
   /** Returns the bytes a second at which a store sends or receives snapshots. */
   snapshotRateAt(storeIndex: number): number {
     return Math.min(
-      this.cluster.snapshotBytesPerSecond,
+      this.described.snapshotBytesPerSecond,
       this.hardwareRateAt(storeIndex),
       this.spareBytesPerSecond[storeIndex] ?? Number.POSITIVE_INFINITY,
     );
@@ -337,7 +337,7 @@ export class Pace implements Timing {
   private snapshotLimitAt(storeIndex: number): Limit['name'] {
     const [rate, speed] = [this.snapshotRateAt(storeIndex), this.speeds[storeIndex]];
     if (speed !== undefined && speed.bytesPerSecond <= rate) return speed.limit;
-    if (rate === this.cluster.snapshotBytesPerSecond) return 'snapshots';
+    if (rate === this.described.snapshotBytesPerSecond) return 'snapshots';
     // The writes leave only a part of the disk's speed.
     return speed?.limit === 'iops' ? 'iops' : 'disk-bandwidth';
   }
@@ -349,7 +349,7 @@ export class Pace implements Timing {
 
   /** Returns how long a store takes to send or receive one simulated copy. */
   private copyMsAt(storeIndex: number): number {
-    return (this.cluster.data.copyBytes * this.weight * 1000) / this.snapshotRateAt(storeIndex);
+    return (this.described.data.copyBytes * this.weight * 1000) / this.snapshotRateAt(storeIndex);
   }
 
   private rateOf(storeIndex: number, kind: LimitKind): number {
@@ -369,7 +369,7 @@ export class Pace implements Timing {
   }
 
   private maxOperatorsOf(kind: MoveKind): number {
-    const { replicaScheduleLimit, regionScheduleLimit } = this.cluster.view.config.schedule;
+    const { replicaScheduleLimit, regionScheduleLimit } = this.described.view.config.schedule;
     return kind === 'replica' ? replicaScheduleLimit : regionScheduleLimit;
   }
 

@@ -41,12 +41,12 @@ export class Refill {
 
   /** A layout is the set of sampled Regions. Without `givenLayout`, the default layout is built on first use. */
   constructor(
-    private readonly cluster: Description,
+    private readonly described: Description,
     private readonly givenLayout?: Layout,
   ) {}
 
   get layout(): Layout {
-    return this.givenLayout ?? toEnd(defaultLayout(this.cluster));
+    return this.givenLayout ?? toEnd(defaultLayout(this.described));
   }
 
   /**
@@ -54,7 +54,7 @@ export class Refill {
    * classes to report on. PD repairs one class after the other, or with `isMixed` all at the same pace.
    */
   after(failed: readonly number[], classes: ReadonlySet<number>, isMixed = false): RefillResult {
-    const { cluster, layout, repairs } = this;
+    const { described, layout, repairs } = this;
     if (repairs.size > maxCachedRepairs) repairs.clear();
     const { world, lacksCopies } = cached(repairs, `${isMixed} ${failed}`, () =>
       this.repaired(failed, isMixed),
@@ -65,25 +65,29 @@ export class Refill {
       world,
       lacking: requestedRegions.filter(lacksCopies),
       regions: requestedRegions.length,
-      addedSameMachineShare: sameMachineShare(cluster, layout.regions.filter(isRequested), requestedRegions),
-      sharesMachine: requestedRegions.some((region) => sharesMachine(cluster, region)),
+      addedSameMachineShare: sameMachineShare(
+        described,
+        layout.regions.filter(isRequested),
+        requestedRegions,
+      ),
+      sharesMachine: requestedRegions.some((region) => sharesMachine(described, region)),
     };
   }
 
   private repaired(failed: readonly number[], isMixed: boolean) {
-    const { cluster, layout } = this;
+    const { described, layout } = this;
     // Stores receive their copies in turns. The sample is assumed to have three copies of each Region.
-    const turns = new InTurns(cluster, layout.regions.length * 3);
-    const world = new World(cluster, layout, turns);
+    const turns = new InTurns(described, layout.regions.length * 3);
+    const world = new World(described, layout, turns);
     const random = randomStream(1, 'refill');
     const choose: Choose = (equals) => equals[equals.length <= 1 ? 0 : random.below(equals.length)];
     const copiesBefore = world.regions.map((region) => copiesAtStart(world, region));
-    const hasLeavingStores = cluster.stores.some(({ state }) => state === 'Offline');
+    const hasLeavingStores = described.stores.some(({ state }) => state === 'Offline');
     if (hasLeavingStores) for (const region of this.repairedWhileDraining(failed, choose)) world.put(region);
     for (const storeIndex of failed) world.setUp(storeIndex, false);
     elect(world, random);
     // Let `max-store-down-time` pass, so that PD treats the failed stores as down.
-    const downMs = cluster.view.config.schedule.maxStoreDownMs + 1;
+    const downMs = described.view.config.schedule.maxStoreDownMs + 1;
     world.receiveHeartbeats(downMs);
     // The patrol runs PD's checkers on the Regions in its queue.
     const patrol = new Patrol(world, turns, choose);
@@ -95,10 +99,10 @@ export class Refill {
     const lacksCopies = (region: Region) =>
       region.leader !== null && world.liveCopiesOf(region) < (copiesBefore[region.id - 1] ?? 0);
     const isCrowded = (region: Region) =>
-      sharesMachine(cluster, region) && !sharesMachine(cluster, layout.regions[region.id - 1] ?? region);
+      sharesMachine(described, region) && !sharesMachine(described, layout.regions[region.id - 1] ?? region);
     // While a full disk leaves copies missing or on one machine, balance and retry the repair. Some copies are allowed
     // on only a few stores, and balancing may make room for them by moving other copies off those stores.
-    for (let turn = 0; isBalancing(cluster) && turn < maxBalancingTurns && hasFullDisk(world); turn++) {
+    for (let turn = 0; isBalancing(described) && turn < maxBalancingTurns && hasFullDisk(world); turn++) {
       const crowdedIds = world.regions.filter(isCrowded).map(({ id }) => id);
       if (crowdedIds.length === 0 && !world.regions.some(lacksCopies)) break;
       turns.open();
@@ -117,9 +121,9 @@ export class Refill {
    * the result depends on PD's limits, and on the time until the failed stores are Down.
    */
   private repairedWhileDraining(failed: readonly number[], choose: Choose): readonly Region[] {
-    const { cluster, layout } = this;
-    const pace = new Pace(cluster, layout.weight);
-    const world = new World(cluster, layout, pace);
+    const { described, layout } = this;
+    const pace = new Pace(described, layout.weight);
+    const world = new World(described, layout, pace);
     for (const storeIndex of failed) world.setUp(storeIndex, false);
     elect(world, randomStream(1, 'drain'));
     // After a minute without heartbeats, PD no longer chooses the failed stores as targets.
@@ -136,7 +140,7 @@ export class Refill {
         world.receiveHeartbeats(world.nowMs + pace.sliceMs);
       }
     };
-    const { maxStoreDownMs } = cluster.view.config.schedule;
+    const { maxStoreDownMs } = described.view.config.schedule;
     workUntil(maxStoreDownMs);
     for (const storeIndex of failed) pace.setDown(storeIndex, true);
     world.receiveHeartbeats(Math.max(world.nowMs, maxStoreDownMs + 1));
@@ -166,6 +170,6 @@ function hasFullDisk(world: World): boolean {
  * Returns the sampled Regions that the `survive` command repairs. It yields every few milliseconds, and caches the
  * result.
  */
-export function defaultLayout(cluster: Description): Generator<void, Layout> {
-  return layingOut(cluster, sampleSize(cluster.stores.length));
+export function defaultLayout(described: Description): Generator<void, Layout> {
+  return layingOut(described, sampleSize(described.stores.length));
 }

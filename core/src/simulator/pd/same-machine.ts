@@ -23,12 +23,12 @@ export function sharesMachine({ storeById }: Description, { peers }: Region): bo
  * same Regions in the same order.
  */
 export function sameMachineShare(
-  cluster: Description,
+  described: Description,
   before: readonly Region[],
   after: readonly Region[],
 ): number {
-  const { stores } = cluster;
-  const isShared = (region: Region) => sharesMachine(cluster, region);
+  const { stores } = described;
+  const isShared = (region: Region) => sharesMachine(described, region);
   if (new Set(stores.map(({ node }) => node.machine)).size === stores.length) return 0;
   const [sharedBefore, sharedAfter] = [before.map(isShared), after.map(isShared)];
   // The Regions whose copies have come together on one machine, and those whose copies have been separated.

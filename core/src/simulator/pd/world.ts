@@ -65,21 +65,21 @@ export class World {
 
   /** Without `limits`, every store can receive and give up any number of copies. */
   constructor(
-    private cluster: Description,
+    private described: Description,
     layout: Layout,
     limits?: Pick<Timing, 'canReceive' | 'canGive'>,
   ) {
-    const { stores } = cluster;
+    const { stores } = described;
     const { regions, weight } = layout;
     this.weight = weight;
     this.timeMs = 0;
     this.effort = new Effort(stores.length);
-    this.initialSizeMib = Math.max(2, regionMib(cluster) * weight);
+    this.initialSizeMib = Math.max(2, regionMib(described) * weight);
     for (const [storeIndex, { store }] of stores.entries()) this.indexById[store.id] = storeIndex;
-    this.otherBytes = stores.map(({ node }) => storeDisks(cluster).get(node.id)?.otherBytes ?? 0);
+    this.otherBytes = stores.map(({ node }) => storeDisks(described).get(node.id)?.otherBytes ?? 0);
     const byDisk = groupBy(stores.keys(), (storeIndex) => stores[storeIndex]?.disk);
     this.storesOnDisk = stores.map(({ disk }) => byDisk.get(disk) ?? []);
-    this.alive = Uint8Array.from(stores, ({ node }) => Number(!absentNodes(cluster).silent.has(node)));
+    this.alive = Uint8Array.from(stores, ({ node }) => Number(!absentNodes(described).silent.has(node)));
     this.held = stores.map(emptyHoldings);
     this.extraBytes = new Float64Array(stores.length);
     this.sizes = initialSizesOf(layout);
@@ -94,7 +94,7 @@ export class World {
     for (const [storeIndex, { store }] of stores.entries()) {
       this.staleStores.add(storeIndex);
       if (this.alive[storeIndex] === 0)
-        this.silentSinceMs.set(storeIndex, (store.lastHeartbeatMs ?? 0) - cluster.view.nowMs);
+        this.silentSinceMs.set(storeIndex, (store.lastHeartbeatMs ?? 0) - described.view.nowMs);
     }
     this.view = this.viewNow();
   }
@@ -159,9 +159,9 @@ export class World {
   }
 
   /** Applies new settings, rules, labels, disks and weights to the same stores. */
-  configure(cluster: Description): void {
-    this.cluster = cluster;
-    for (const [storeIndex, { store }] of cluster.stores.entries()) {
+  configure(described: Description): void {
+    this.described = described;
+    for (const [storeIndex, { store }] of described.stores.entries()) {
       const { labels, capacityBytes, regionWeight } = store;
       this.change(storeIndex, { labels, capacityBytes, regionWeight });
     }
@@ -180,7 +180,7 @@ export class World {
   capacityOf(storeIndex: number): number {
     return (
       this.stores[storeIndex]?.capacityBytes ||
-      Math.max(assumedDiskBytes, (this.cluster.stores[storeIndex]?.store.usedBytes ?? 0) / typicalFill.mid)
+      Math.max(assumedDiskBytes, (this.described.stores[storeIndex]?.store.usedBytes ?? 0) / typicalFill.mid)
     );
   }
 
@@ -231,12 +231,14 @@ export class World {
 
   /** Returns the bytes of a simulated copy of the initial size on a store. */
   copyBytesAt(storeIndex: number): number {
-    return copyBytesOn(this.cluster.data, this.cluster.stores[storeIndex]?.node.role ?? 'tikv') * this.weight;
+    return (
+      copyBytesOn(this.described.data, this.described.stores[storeIndex]?.node.role ?? 'tikv') * this.weight
+    );
   }
 
   /** Returns the disk space of a simulated copy of the initial size. It is 0 on a Write Node, which keeps copies in S3. */
   diskBytesAt(storeIndex: number): number {
-    return this.cluster.stores[storeIndex]?.node.tiflashMode === 'write' ? 0 : this.copyBytesAt(storeIndex);
+    return this.described.stores[storeIndex]?.node.tiflashMode === 'write' ? 0 : this.copyBytesAt(storeIndex);
   }
 
   /** Returns the bytes of a store's data and of everything else on its disk. */
@@ -309,12 +311,12 @@ export class World {
 
   /** Returns the free bytes on a store's disk. The result is negative if the data does not fit. */
   freeBytes(storeIndex: number): number {
-    const store = this.cluster.stores[storeIndex]?.store;
-    const hasDump = this.cluster.dumps.includes('store');
+    const store = this.described.stores[storeIndex]?.store;
+    const hasDump = this.described.dumps.includes('store');
     // With a dump, subtract only the growth from its free space. Otherwise subtract all files from the capacity.
     let free = (hasDump ? store?.availableBytes : store?.capacityBytes) ?? 0;
     for (const sharer of this.storesOnDisk[storeIndex] ?? []) {
-      const usedBefore = hasDump ? (this.cluster.stores[sharer]?.store.usedBytes ?? 0) : 0;
+      const usedBefore = hasDump ? (this.described.stores[sharer]?.store.usedBytes ?? 0) : 0;
       const other = hasDump ? 0 : (this.otherBytes[sharer] ?? 0);
       free -= this.fileBytesOf(sharer, storeIndex) - usedBefore + other;
     }
@@ -327,7 +329,7 @@ export class World {
    */
   fileBytesOf(storeIndex: number, seenBy: number): number {
     const isKept = this.alive[storeIndex] === 0 && this.alive[seenBy] === 1;
-    const keptBytes = isKept ? (this.cluster.stores[storeIndex]?.store.usedBytes ?? 0) : 0;
+    const keptBytes = isKept ? (this.described.stores[storeIndex]?.store.usedBytes ?? 0) : 0;
     return Math.max(keptBytes, this.figuresOf(storeIndex).usedBytes);
   }
 
@@ -340,10 +342,10 @@ export class World {
   /** Returns a store's current figures: those of a dump or of the initial placement, plus the changes since. */
   figuresOf(storeIndex: number): StoreFigures {
     const [held, before] = [this.held[storeIndex], this.baseline[storeIndex]];
-    const described = this.cluster.stores[storeIndex];
-    if (!held || !before || !described) return { leaders: 0, peers: 0, usedBytes: 0 };
+    const describedStore = this.described.stores[storeIndex];
+    if (!held || !before || !describedStore) return { leaders: 0, peers: 0, usedBytes: 0 };
     const scale = { regions: this.weight, bytes: this.diskBytesAt(storeIndex) };
-    const start = initialFigures(this.cluster, described, before, scale);
+    const start = initialFigures(this.described, describedStore, before, scale);
     return figuresAfter(start, before, held, scale, this.extraBytes[storeIndex] ?? 0, this.totalWeight);
   }
 
@@ -374,7 +376,7 @@ export class World {
     this.staleStores.clear();
     const { indexById } = this;
     const stores = [...this.stores];
-    return revisedView(this.cluster.view, {
+    return revisedView(this.described.view, {
       stores,
       store: (id) => stores[indexById[id] ?? -1],
       isHot: ({ id }) => this.hotRegions.has(id),
@@ -383,12 +385,12 @@ export class World {
 
   private withFigures(storeIndex: number, store: Store): Store {
     const held = this.held[storeIndex];
-    const described = this.cluster.stores[storeIndex];
-    if (held === undefined || described === undefined) return store;
-    const { nowMs } = this.cluster.view;
+    const describedStore = this.described.stores[storeIndex];
+    if (held === undefined || describedStore === undefined) return store;
+    const { nowMs } = this.described.view;
     const silentSinceMs = this.silentSinceMs.get(storeIndex);
     const { peers, usedBytes } = this.figuresOf(storeIndex);
-    const assumedBytes = assumedCapacityOf(this.cluster, described);
+    const assumedBytes = assumedCapacityOf(this.described, describedStore);
     const capacityBytes = assumedBytes ?? store.capacityBytes;
     const freeBytes = assumedBytes ? assumedBytes - this.takenBytes(storeIndex) : this.freeBytes(storeIndex);
     const availableBytes = capacityBytes && Math.max(0, freeBytes);

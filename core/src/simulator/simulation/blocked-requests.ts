@@ -37,21 +37,21 @@ export function blocksWrites({ how }: Failure): boolean {
  * `filledByWrites` has the stores whose disks the simulated writes have filled.
  */
 export function blockedRequestsOf(
-  { world, cluster }: Pd,
+  { world, described }: Pd,
   faults: Faults,
   serving: readonly Node[],
   replication: Replication | undefined,
   filledByWrites: Iterable<Node> = [],
 ): BlockedRequests {
-  const { writeShare } = cluster.requests;
+  const { writeShare } = described.requests;
   const blockedNodes = new Set([...faults.nodesWith(blocksWrites), ...filledByWrites]);
   // Find the stores that refuse writes from the start and have not gained space since. They have already given their
   // leaders away, so they matter only as voters that cannot write.
-  const fullAtStart = new Set(refusingStores(cluster));
-  const stillFull = cluster.stores.flatMap(({ node, store: { capacityBytes } }, storeIndex) =>
+  const fullAtStart = new Set(refusingStores(described));
+  const stillFull = described.stores.flatMap(({ node, store: { capacityBytes } }, storeIndex) =>
     fullAtStart.has(node) &&
     (capacityBytes === 0 ||
-      refusesWritesWith(cluster, { capacityBytes, availableBytes: world.freeBytes(storeIndex) }))
+      refusesWritesWith(described, { capacityBytes, availableBytes: world.freeBytes(storeIndex) }))
       ? node
       : [],
   );
@@ -63,10 +63,10 @@ export function blockedRequestsOf(
     ? world.regions
     : []) {
     const { id, leader, peers } = region;
-    const leaderNode = cluster.storeById.get(leader?.storeId ?? 0)?.node;
+    const leaderNode = described.storeById.get(leader?.storeId ?? 0)?.node;
     if (leaderNode === undefined) continue;
     const voters = peers.flatMap((peer) =>
-      isLearner(peer) ? [] : (cluster.storeById.get(peer.storeId) ?? []),
+      isLearner(peer) ? [] : (described.storeById.get(peer.storeId) ?? []),
     );
     const writableVoters = voters.filter(({ node }) => availableNodes.has(node) && !blockedNodes.has(node));
     if (blockedNodes.has(leaderNode) || writableVoters.length < majority(voters.length))
@@ -87,9 +87,9 @@ export function blockedRequestsOf(
 }
 
 /** Returns the share of TiFlash's Regions whose TiFlash copies are all down. */
-export function tiflashOutageShare({ world, cluster }: Pd): number {
+export function tiflashOutageShare({ world, described }: Pd): number {
   const tiflashIds = new Set(
-    cluster.stores.flatMap(({ node, store }) => (node.role === 'tiflash' ? [store.id] : [])),
+    described.stores.flatMap(({ node, store }) => (node.role === 'tiflash' ? [store.id] : [])),
   );
   if ([...tiflashIds].every((id) => world.isUp(id))) return 0;
   const tiflashPeersByRegion = world.regions

@@ -127,7 +127,7 @@ export function clientOf(stage: Stage, sinceMs = 0): ClientResult {
 export function mayDiskBeFull({ writing, pd, faults }: Stage): boolean {
   return (
     writing !== undefined ||
-    refusingStores(pd.cluster).length > 0 ||
+    refusingStores(pd.described).length > 0 ||
     faults.all.some(({ failure }) => failure.how.kind === 'fullDisk')
   );
 }
@@ -159,15 +159,15 @@ function after(tMs: number, range: TimeRange): TimeRange {
 /** Returns the disturbances from the gaps, which are the periods in which a Region has no leader. */
 function withoutLeader({ gaps, script }: Stage): Disturbance[] {
   const random = randomStream(script.seed, 'clients');
-  const { cluster } = script;
+  const { described } = script;
   // Sample the retries of several requests in each gap. The gap's share of all requests is split evenly among them.
   const draws = Math.ceil(minRetries / gaps.all.length);
   const retried = gaps.all.flatMap((gap) =>
     Array.from({ length: draws }, () => ({
       fromMs: gap.fromMs,
-      toMs: servedMs(gap, cluster, random),
+      toMs: servedMs(gap, described, random),
       share: gap.share / draws,
-      timeoutMs: gap.loss === 'hang' ? cluster.requests.hang.requestMs : 0,
+      timeoutMs: gap.loss === 'hang' ? described.requests.hang.requestMs : 0,
     })),
   );
   // A Region's share may change during a gap, and `gap.share` is only the latest value. A correction adds the

@@ -31,7 +31,7 @@ export function changeData(stage: Stage, progress: Progress, change: DataChange)
     const pieces = presplit(writes.pieces, rowsRange, change.regions);
     // Publish the new sizes to the world, and let PD merge the new Regions again after `split-merge-interval`.
     writes.pieces.publish();
-    writes.merges.allow(pieces, nowMs + pd.cluster.view.config.schedule.splitMergeIntervalMs);
+    writes.merges.allow(pieces, nowMs + pd.described.view.config.schedule.splitMergeIntervalMs);
     progress.moves.push(...scatter(world, pd.pace, pd.choose, pieces));
     progress.endsMs = Math.max(nowMs, ...progress.moves.map(({ toMs }) => toMs));
     // Report the limit that slowed the moves, unless all Regions are empty. PD counts a Region of up to 1 MiB as empty,

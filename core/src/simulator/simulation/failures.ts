@@ -25,9 +25,9 @@ export function fail(stage: Stage, failure: Failure): void {
   stage.update(lossOf(failure));
   const stores = stage.storesOf(fault.nodes);
   if (silences(failure) && stores.length > 0) {
-    const { cluster } = pd;
-    const { slowMs } = cluster.requests.hang;
-    const [lastReportMs, silenceMs] = [keepsReportingMs(cluster, failure), msUntilDisconnected(cluster)];
+    const { described } = pd;
+    const { slowMs } = described.requests.hang;
+    const [lastReportMs, silenceMs] = [keepsReportingMs(described, failure), msUntilDisconnected(described)];
     // PD shows a store as disconnected after `silenceMs` without a heartbeat. For a hanging store that can happen
     // twice, because the store goes through three phases:
     // 1. It is silent until `slowMs`.
@@ -37,7 +37,7 @@ export function fail(stage: Stage, failure: Failure): void {
       queue.start(noteEventLater(stage, fault, 'disconnected', silenceMs));
     if (lastReportMs > 0) queue.start(noteEventLater(stage, fault, 'stuck', slowMs));
     queue.start(noteEventLater(stage, fault, 'disconnected', lastReportMs + silenceMs));
-    queue.start(noteEventLater(stage, fault, 'reported', pd.cluster.raftstore.maxPeerDownMs));
+    queue.start(noteEventLater(stage, fault, 'reported', pd.described.raftstore.maxPeerDownMs));
     queue.start(
       awaitingDownStores(stage, fault.fromMs + lastReportMs, () => isFaultOver(stage, fault), failure),
     );
@@ -55,7 +55,7 @@ export function heal(stage: Stage, { nodes, hasBucket, mends, subject }: Heal): 
   if (hasBucket) stage.faults.healBucket(stage.nowMs);
   stage.faults.heal(nodes, stage.nowMs);
   stage.update();
-  reportDown(stage.world, stage.pd.cluster.raftstore.maxPeerDownMs);
+  reportDown(stage.world, stage.pd.described.raftstore.maxPeerDownMs);
   stage.pd.reconsider();
 }
 
@@ -93,15 +93,15 @@ export function* awaitingDownStores(
 ): Process {
   const { pd, world } = stage;
   while (!isBack()) {
-    const delayMs = repairDelayMs(pd.cluster);
+    const delayMs = repairDelayMs(pd.described);
     const changedMs = stage.nowMs;
-    const until = () => isBack() || repairDelayMs(pd.cluster) !== delayMs;
+    const until = () => isBack() || repairDelayMs(pd.described) !== delayMs;
     // PD requires the delay to be exceeded, so add 1 ms.
     yield { atMs: fromMs + delayMs + 1, until };
     if (until()) continue;
-    const downMs = Math.max(changedMs, fromMs + pd.cluster.view.config.schedule.maxStoreDownMs);
+    const downMs = Math.max(changedMs, fromMs + pd.described.view.config.schedule.maxStoreDownMs);
     if (failure !== undefined && pd.hasMajority) stage.note('down', hitSide(failure), undefined, downMs);
-    pd.patrol.enqueue(reportDown(world, pd.cluster.raftstore.maxPeerDownMs));
+    pd.patrol.enqueue(reportDown(world, pd.described.raftstore.maxPeerDownMs));
     pd.patrol.retry();
     yield { until };
   }
@@ -119,7 +119,7 @@ function* fullDisk(stage: Stage, fault: Fault, node: Node, storeIndex: number): 
   stage.ledger.recount();
   pd.keepLeadersOff(storeIndex, true, 'filled');
   pd.reconsider();
-  yield { ...stage.after(pd.cluster.raftstore.storeHeartbeatMs), until: isOver };
+  yield { ...stage.after(pd.described.raftstore.storeHeartbeatMs), until: isOver };
   if (!isOver() && pd.evict(storeIndex, world.leadersOn(storeIndex)) > 0)
     stage.note('handsOver', fault.failure, node.id);
   stage.update();
@@ -128,7 +128,7 @@ function* fullDisk(stage: Stage, fault: Fault, node: Node, storeIndex: number): 
       capacityBytes: world.capacityOf(storeIndex),
       availableBytes: world.now.stores[storeIndex]?.availableBytes ?? 0,
     };
-    return disk.availableBytes > 0 && !refusesWritesWith(pd.cluster, disk);
+    return disk.availableBytes > 0 && !refusesWritesWith(pd.described, disk);
   };
   yield { until: () => isOver() || hasSpace() };
   pd.keepLeadersOff(storeIndex, false, 'filled');

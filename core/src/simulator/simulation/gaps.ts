@@ -64,7 +64,7 @@ export class Gaps {
   private readonly random: RandomStream;
 
   constructor(
-    private readonly cluster: Description,
+    private readonly described: Description,
     seed: number,
   ) {
     this.random = randomStream(seed, 'election times');
@@ -72,7 +72,7 @@ export class Gaps {
 
   /** Opens, extends or ends gaps. A further loss during an open gap extends that gap. */
   note(elections: readonly Election[], loss: Loss, nowMs: number): void {
-    const settings = this.cluster.raftstore;
+    const settings = this.described.raftstore;
     // Thousands of Regions share the same few distributions.
     const groups = new Map<string, Group>();
     for (const { before, share, hasQuorum, voters, liveVoters } of elections) {
@@ -127,8 +127,8 @@ export class Gaps {
    * Regions are assumed to be idle and hibernating.
    */
   private failover(voters: number, survivors: number, how: Loss): Group {
-    const { raftstore: settings, requests } = this.cluster;
-    const inputs = { settings, voters, survivors, how, latencyMs: electionMessageMs(this.cluster.network) };
+    const { raftstore: settings, requests } = this.described;
+    const inputs = { settings, voters, survivors, how, latencyMs: electionMessageMs(this.described.network) };
     if (how !== 'hang') {
       const times = electionTimes(inputs);
       const [, noticeMs] = lossNoticeRangeMs(how, settings);

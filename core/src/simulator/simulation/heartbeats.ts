@@ -30,12 +30,12 @@ export function keepsReportingMs({ requests }: Description, { how, domains }: Fa
  * to have sent no heartbeat since.
  */
 export function silentState(
-  cluster: Description,
+  described: Description,
   sinceMs: number,
   failure?: Failure,
 ): 'Up' | 'Disconnected' | 'Down' {
-  const hasDetectedSlowness = failure !== undefined && sinceMs >= cluster.requests.hang.slowMs;
-  const silentMs = sinceMs - (hasDetectedSlowness ? keepsReportingMs(cluster, failure) : 0);
-  if (silentMs >= cluster.view.config.schedule.maxStoreDownMs) return 'Down';
-  return silentMs > msUntilDisconnected(cluster) ? 'Disconnected' : 'Up';
+  const hasDetectedSlowness = failure !== undefined && sinceMs >= described.requests.hang.slowMs;
+  const silentMs = sinceMs - (hasDetectedSlowness ? keepsReportingMs(described, failure) : 0);
+  if (silentMs >= described.view.config.schedule.maxStoreDownMs) return 'Down';
+  return silentMs > msUntilDisconnected(described) ? 'Disconnected' : 'Up';
 }

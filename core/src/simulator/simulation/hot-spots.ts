@@ -55,7 +55,7 @@ function* levelling(stage: Stage, steps: WriteSteps): Process {
     const { flows } = steps.writes;
     const hot = hotPieces(stage, flows);
     if (flows === undefined || hot.length === 0) return;
-    const { hotRegionCacheHitsThreshold, hotRegionScheduleLimit } = pd.cluster.view.config.schedule;
+    const { hotRegionCacheHitsThreshold, hotRegionScheduleLimit } = pd.described.view.config.schedule;
     for (const piece of hot) {
       const region = world.regions[piece.id - 1];
       const flow = steadyFlow(loadsOf(rateOf(piece), piece.range.part.entryBytes), reportSeconds);

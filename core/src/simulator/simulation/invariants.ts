@@ -18,7 +18,7 @@ export function brokenInvariants({ stage }: SimulationRun): string[] {
       ({ peers }) => new Set(peers.map(({ storeId }) => storeId)).size === peers.length,
     ),
     'leader-is-up': world.regions.every(({ leader }) => leader === null || world.isUp(leader.storeId)),
-    'only-members-hold-copies': stage.script.cluster.stores.every(
+    'only-members-hold-copies': stage.script.described.stores.every(
       ({ node }, storeIndex) =>
         stage.members.has(node) || stage.faults.removedByRecovery.has(node) || peerCounts[storeIndex] === 0,
     ),

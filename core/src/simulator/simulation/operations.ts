@@ -43,7 +43,7 @@ export function* operating(stage: Stage, progress: Progress): Process {
   if (progress.operation.data !== undefined) return changeData(stage, progress, progress.operation.data);
   if (what === 'recover') return yield* recovering(stage, progress);
   const restarted = what === 'evictLeader' ? [] : nodes;
-  const isReload = restarted.length > 0 && !stage.pd.cluster.isKubernetes;
+  const isReload = restarted.length > 0 && !stage.pd.described.isKubernetes;
   progress.waitsFor = isReload ? unreachableMember(stage) : undefined;
   progress.refusal = progress.waitsFor === undefined ? refusalOf(stage, progress.operation) : 'unreachable';
   if (progress.refusal !== undefined) return;
@@ -94,7 +94,7 @@ function refusalOf(stage: Stage, { joins, leaves, settings }: Operation): Progre
   if (joins.some((node) => stage.faults.removedByRecovery.has(node))) return 'address-buried';
   const pdMembers = [...stage.members, ...joins].filter(({ role }) => role === 'pd');
   if (pdMembers.length > 0 && pdMembers.every((member) => leaves.includes(member))) return 'last-pd';
-  const { config, profile } = (settings ?? stage.pd.cluster).view;
+  const { config, profile } = (settings ?? stage.pd.described).view;
   // PD lets a store leave only if enough stores remain. The joining stores count as remaining.
   const joining = new Set(stage.storesOf(joins).map(({ storeIndex }) => storeIndex));
   const stores = stage.world.now.stores.map((store, storeIndex) =>
@@ -209,7 +209,7 @@ function* restarting(stage: Stage, progress: Progress, node: Node): Process {
     progress.leaders += yield* evicting(
       stage,
       storeIndex,
-      stage.after(transferTimeoutMs[pd.cluster.isKubernetes ? 'kubernetes' : 'tiup']),
+      stage.after(transferTimeoutMs[pd.described.isKubernetes ? 'kubernetes' : 'tiup']),
     );
     if (world.leadersOn(storeIndex) > 0) {
       progress.timedOut.push(node);

@@ -65,16 +65,16 @@ export class Pd {
    */
   private peakWaiting = 1;
 
-  /** `cluster` has the current settings, and `configure` replaces it. `layout` has the sampled Regions. */
+  /** `described` has the current settings, and `configure` replaces it. `layout` has the sampled Regions. */
   constructor(
-    public cluster: Description,
+    public described: Description,
     layout: Layout,
     seed: number,
   ) {
     const random = randomStream(seed, 'choice');
     this.choose = (equals) => equals[equals.length <= 1 ? 0 : random.below(equals.length)];
-    this.pace = new Pace(cluster, layout.weight);
-    this.world = new World(cluster, layout, this.pace);
+    this.pace = new Pace(described, layout.weight);
+    this.world = new World(described, layout, this.pace);
     this.patrol = new Patrol(this.world, this.pace, this.choose, (region, done) =>
       this.record(region, done, true),
     );
@@ -86,7 +86,7 @@ export class Pd {
     return (
       this.hasMajority &&
       this.world.nowMs >= this.resumesMs &&
-      !this.cluster.view.config.schedule.haltScheduling
+      !this.described.view.config.schedule.haltScheduling
     );
   }
 
@@ -96,7 +96,9 @@ export class Pd {
   }
 
   get balancesRegions(): boolean {
-    return this.runsScheduler('balance-region') && this.cluster.view.config.schedule.regionScheduleLimit > 0;
+    return (
+      this.runsScheduler('balance-region') && this.described.view.config.schedule.regionScheduleLimit > 0
+    );
   }
 
   /**
@@ -104,22 +106,22 @@ export class Pd {
    * `leader-schedule-limit` is 0.
    */
   get leaderMoveMs(): number {
-    const limit = this.cluster.view.config.schedule.leaderScheduleLimit;
+    const limit = this.described.view.config.schedule.leaderScheduleLimit;
     const raised = this.reloads > 0 ? Math.min(limit + reloadLimit.increase, reloadLimit.max) : 0;
     return (transferMs * this.world.meanWeight) / Math.max(limit, raised);
   }
 
   runsScheduler(scheduler: string): boolean {
-    return this.cluster.schedulers.running.some(({ type }) => type === scheduler);
+    return this.described.schedulers.running.some(({ type }) => type === scheduler);
   }
 
   /** Applies new settings and rules from now on. */
   configure(settings: Description): void {
     // The script's steps were written before the simulation chose the amount to assume.
-    const cluster = settings.data.isAssumed ? { ...settings, data: this.cluster.data } : settings;
-    this.cluster = cluster;
-    this.pace.configure(cluster);
-    this.world.configure(cluster);
+    const described = settings.data.isAssumed ? { ...settings, data: this.described.data } : settings;
+    this.described = described;
+    this.pace.configure(described);
+    this.world.configure(described);
     this.reconsider();
   }
 

@@ -74,12 +74,12 @@ export class Reaches {
     { members, serving }: Membership,
     known: Pick<Situation, 'cuts' | 'cutOff' | 'pdLeader'>,
   ): Reach {
-    const { start, cluster } = this.script;
+    const { start, described } = this.script;
     const responding = new Set(serving);
     const silent = new Set(members.flatMap((node) => (responding.has(node) ? [] : node.id)));
     const data = known.cuts.length > 0 ? this.placedData(members) : undefined;
     return reachOf(withNodes(start.network, members, known.pdLeader), {
-      ...cluster.requests,
+      ...described.requests,
       ...known,
       silent,
       data,

@@ -36,7 +36,7 @@ export function* recovering(stage: Stage, progress: Progress): Process {
   const stores = stage.storesOf(progress.operation.nodes);
   // PD refuses to remove a store that has sent a heartbeat recently.
   progress.waitsFor = stores.find(({ node, storeIndex }) => {
-    const id = pd.cluster.stores[storeIndex]?.store.id ?? 0;
+    const id = pd.described.stores[storeIndex]?.store.id ?? 0;
     return members.has(node) && world.silentMs(id) <= failedStoreSilenceMs;
   })?.node;
   progress.refusal = refusalOf(stage, progress.waitsFor);
@@ -83,7 +83,7 @@ export function unreportedRegions({
   recoveries,
   script,
 }: Stage): { readonly fromMs: number; readonly toMs: TimeRange; readonly share: number }[] {
-  const { regionHeartbeatMs } = script.cluster.raftstore;
+  const { regionHeartbeatMs } = script.described.raftstore;
   return [...recoveries.values()].flatMap(({ stages, forced, emptied }) => {
     const last = stages.at(-1);
     if (last?.stage !== 'finished') return [];
@@ -99,7 +99,7 @@ export function unreportedRegions({
 }
 
 function refusalOf({ pd, recoveries }: Stage, connectedStore: Node | undefined): RecoveryRefusal | undefined {
-  if (!atLeast(pd.cluster.version, onlineRecoverySince)) return 'no-recovery';
+  if (!atLeast(pd.described.version, onlineRecoverySince)) return 'no-recovery';
   if (!pd.hasMajority) return 'no-pd';
   if ([...recoveries.values()].some(({ isRunning }) => isRunning)) return 'recovery-running';
   return connectedStore === undefined ? undefined : 'store-up';
@@ -113,7 +113,7 @@ function silentStore(stage: Stage): Node | undefined {
 /** Runs the phases and returns true on success. Each phase ends once all remaining stores have reported in a heartbeat. */
 function* runningPhases(stage: Stage, recovery: Recovery, deadlineMs: number): Process<boolean> {
   const { pd } = stage;
-  const { storeHeartbeatMs } = pd.cluster.raftstore;
+  const { storeHeartbeatMs } = pd.described.raftstore;
   const broken = brokenRegions(stage);
   const forceMs = broken.reduce((max, one) => Math.max(max, one.forceMs), 0);
   const phases = recoveryStages({
@@ -139,11 +139,13 @@ function* runningPhases(stage: Stage, recovery: Recovery, deadlineMs: number): P
 }
 
 function removedStoreIds({ pd, faults }: Stage): number[] {
-  return pd.cluster.stores.flatMap(({ node, store }) => (faults.removedByRecovery.has(node) ? store.id : []));
+  return pd.described.stores.flatMap(({ node, store }) =>
+    faults.removedByRecovery.has(node) ? store.id : [],
+  );
 }
 
 function brokenRegions(stage: Stage): BrokenRegion[] {
-  const { cluster } = stage.pd;
+  const { described } = stage.pd;
   const failed = removedStoreIds(stage);
   return stage.world.regions.flatMap((region): BrokenRegion[] => {
     if (region.leader !== null) return [];
@@ -151,7 +153,7 @@ function brokenRegions(stage: Stage): BrokenRegion[] {
       .filter(({ storeId, isWitness }) => !isWitness && !failed.includes(storeId))
       .map((peer) => ({
         store: peer.storeId,
-        isTiFlash: cluster.storeById.get(peer.storeId)?.node.role === 'tiflash',
+        isTiFlash: described.storeById.get(peer.storeId)?.node.role === 'tiflash',
         isLearner: isLearner(peer),
       }));
     const chosen = chooseForcedLeader(survivors);
@@ -170,7 +172,7 @@ function forcingMs({ pd }: Stage, { peers }: Region, leader: Peer, failed: numbe
   const voters = peers.filter((peer) => !isLearner(peer));
   const remainingVoters = voters.filter(({ storeId }) => !failed.includes(storeId));
   const hasQuorum = voters.length === 0 || remainingVoters.length >= majority(voters.length);
-  return hasQuorum ? undefined : forceLeaderMs(pd.cluster.raftstore, isLearner(leader));
+  return hasQuorum ? undefined : forceLeaderMs(pd.described.raftstore, isLearner(leader));
 }
 
 /** Demotes failed voters, promotes the forced leaders and recreates lost Regions. Returns the number of new leaders. */
@@ -178,7 +180,7 @@ function restore(stage: Stage, recovery: Recovery): number {
   const { world, pd, gaps, members, nowMs } = stage;
   const failed = removedStoreIds(stage);
   const broken = brokenRegions(stage);
-  const tikvStores = pd.cluster.stores.filter(({ node }) => node.role === 'tikv' && members.has(node));
+  const tikvStores = pd.described.stores.filter(({ node }) => node.role === 'tikv' && members.has(node));
   for (const { region, leader } of broken) {
     const share = world.weightOf(region.id) / world.totalWeight;
     if (leader === undefined) {

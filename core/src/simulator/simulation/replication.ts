@@ -124,14 +124,14 @@ export class Replication {
 
   /** Lets the stores learn PD's state, and lets PD check whether it must switch to another. */
   private checkState(): void {
-    const { world, hasMajority, cluster } = this.pd;
+    const { world, hasMajority, described } = this.pd;
     const { isPrimaryUp } = this;
     if (isPrimaryUp) this.primaryLoss = undefined;
     else if (this.wasPrimaryUp) this.primaryLoss = this.exposure;
     this.wasPrimaryUp = isPrimaryUp;
     if (!hasMajority) this.checksFromMs = never;
     else if (this.checksFromMs === never) this.checksFromMs = world.nowMs + drTimes.firstCheckDelayMs;
-    if (hasMajority && world.nowMs >= this.lastSwitchMs + cluster.raftstore.storeHeartbeatMs)
+    if (hasMajority && world.nowMs >= this.lastSwitchMs + described.raftstore.storeHeartbeatMs)
       this.storesStatus = this.status;
     if (world.nowMs < this.checksFromMs) return;
     const before = this.status;
@@ -143,7 +143,7 @@ export class Replication {
 
   /** Returns the status after one step of PD's state machine. */
   private nextStatus(): DrStatus {
-    const { world, cluster } = this.pd;
+    const { world, described } = this.pd;
     const { stores, nowMs, profile } = world.now;
     const { status, config, storesStatus } = this;
     // `world.nowMs` advances, but the `nowMs` that the state machine gets is fixed. So the start of `async` is
@@ -164,7 +164,7 @@ export class Replication {
           ...(unheardMs > world.silentMs(store.id) &&
             this.isInDr(store.id) && { lastHeartbeatMs: nowMs - unheardMs }),
         })),
-        rules: cluster.rules?.rules ?? [],
+        rules: described.rules?.rules ?? [],
         confirmed: new Map(stores.flatMap(({ id }) => (world.isUp(id) ? [[id, storesStatus] as const] : []))),
         areRegionsInSync: status.state === 'sync_recover' && this.areRegionsInSync(),
       },
@@ -177,7 +177,7 @@ export class Replication {
 
   /** The time by which every leader has sent a heartbeat in the new state. */
   private get allLeadersReportedMs(): number {
-    const { storeHeartbeatMs, regionHeartbeatMs } = this.pd.cluster.raftstore;
+    const { storeHeartbeatMs, regionHeartbeatMs } = this.pd.described.raftstore;
     return this.lastSwitchMs + storeHeartbeatMs + regionHeartbeatMs;
   }
 
@@ -210,16 +210,18 @@ export class Replication {
 
   /** The next time at which PD or the stores may switch without any other event. */
   private get dueMs(): number {
-    const { world, cluster, hasMajority } = this.pd;
+    const { world, described, hasMajority } = this.pd;
     const { waitStoreTimeoutMs, waitRecoverTimeoutMs } = this.config;
     const { state, stateId } = this.status;
     const times = [
       this.checksFromMs,
       this.unheardSinceMs + waitStoreTimeoutMs,
-      ...cluster.stores.flatMap(({ store: { id } }) =>
+      ...described.stores.flatMap(({ store: { id } }) =>
         world.isUp(id) ? [] : world.nowMs - world.silentMs(id) + waitStoreTimeoutMs,
       ),
-      stateId === this.storesStatus.stateId ? never : this.lastSwitchMs + cluster.raftstore.storeHeartbeatMs,
+      stateId === this.storesStatus.stateId
+        ? never
+        : this.lastSwitchMs + described.raftstore.storeHeartbeatMs,
       state === 'async' ? this.asyncSinceMs + waitRecoverTimeoutMs + drTimes.checkIntervalMs : never,
       ...(state === 'sync_recover' ? [this.allLeadersReportedMs, this.caughtUpMs] : []),
     ];
@@ -235,7 +237,9 @@ export class Replication {
 
   private get exposure(): Exposure {
     const { nowMs, regions } = this.pd.world;
-    const inDr = new Set(this.pd.cluster.stores.map(({ store }) => store.id).filter((id) => this.isInDr(id)));
+    const inDr = new Set(
+      this.pd.described.stores.map(({ store }) => store.id).filter((id) => this.isInDr(id)),
+    );
     return {
       tMs: nowMs,
       state: this.status.state,
@@ -255,11 +259,11 @@ export class Replication {
   }
 
   private isTikvIn(storeId: number, site: string): boolean {
-    return this.pd.cluster.storeById.get(storeId)?.node.role === 'tikv' && this.siteOf(storeId) === site;
+    return this.pd.described.storeById.get(storeId)?.node.role === 'tikv' && this.siteOf(storeId) === site;
   }
 
   private siteOf(storeId: number): string {
-    const store = this.pd.cluster.storeById.get(storeId)?.store;
+    const store = this.pd.described.storeById.get(storeId)?.store;
     return store === undefined ? '' : labelValue(store, this.config.labelKey);
   }
 

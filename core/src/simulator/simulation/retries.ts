@@ -44,15 +44,15 @@ function longestHangMs(settings: RaftstoreSettings): number {
  * - `mid`: the first retry after the election.
  * - `high`: allows for a whole back-off budget more, which requests may use up under load.
  */
-export function servedMs(gap: Gap, cluster: Description, random: RandomStream): TimeRange {
+export function servedMs(gap: Gap, described: Description, random: RandomStream): TimeRange {
   const { fromMs, loss, leaderBackMs, hasKeptQuorum } = gap;
   const electedMs = Math.min(gap.toMs, gap.wokenEndMs);
-  const routeDroppedMs = Math.min(leaderBackMs, fromMs + staleRouteMs(loss, cluster, random));
+  const routeDroppedMs = Math.min(leaderBackMs, fromMs + staleRouteMs(loss, described, random));
   let tryMs = Math.max(routeDroppedMs, electedMs - backOff.budgetMs);
   for (let pauseMs = backOff.firstMs; tryMs < electedMs; pauseMs = Math.min(backOff.capMs, 2 * pauseMs)) {
     tryMs += pauseMs / 2 + random.below(pauseMs / 2);
   }
-  const hangEndMs = hasKeptQuorum ? Math.min(leaderBackMs, fromMs + longestHangMs(cluster.raftstore)) : 0;
+  const hangEndMs = hasKeptQuorum ? Math.min(leaderBackMs, fromMs + longestHangMs(described.raftstore)) : 0;
   const latestMs = loss === 'hang' ? Math.max(tryMs, hangEndMs) : electedMs;
   return {
     low: Math.min(electedMs, gap.medianEndMs),

@@ -22,7 +22,7 @@ import type { Pd } from './pd';
  * TiKV stores fail. The others lack a voter (`degraded`), or are `intact`.
  */
 export type ExpectedOutage = (
-  cluster: Description,
+  described: Description,
   failed: readonly Node[],
 ) => Readonly<Record<'unavailable' | 'lost' | 'degraded' | 'intact', number>>;
 
@@ -69,7 +69,7 @@ export class Reweighting {
   /** Adjusts the weights. Call it after stores have gone silent or returned, and before the Regions elect new leaders. */
   adjustWeights(isGone: IsGone): void {
     const { world, copiesWhenSilenced: silentBefore } = this;
-    const { stores } = this.pd.cluster;
+    const { stores } = this.pd.described;
     // Removing a store in a recovery also sets `hasMoved`, because the outage can then no longer be calculated from the
     // initial cluster. `world.now` is PD's current view of the stores.
     const isRemoved = (storeIndex: number) => world.now.stores[storeIndex]?.nodeState === 'Removed';
@@ -89,7 +89,7 @@ export class Reweighting {
     this.hasMoved ||= silentIndexes.some(isRemoved);
     if (silentIndexes.length === 0) return;
     // One silent store causes no outage if every Region has three voters or more.
-    const isHarmless = silentIndexes.length === 1 && fewestVoters(this.pd.cluster) > 2;
+    const isHarmless = silentIndexes.length === 1 && fewestVoters(this.pd.described) > 2;
     const serves = (region: Region) =>
       world.liveCopiesOf(region) === region.peers.length || this.stratumOf(region, isGone) === 'served';
     if (isHarmless && world.regions.every(serves)) return;
@@ -125,7 +125,7 @@ export class Reweighting {
     silentBefore: ReadonlyMap<number, number>,
     goneIndexes: readonly number[],
   ) {
-    const cluster = this.clusterNow();
+    const described = this.clusterNow();
     const silentIndexes = [...this.copiesWhenSilenced.keys()];
     const affected = [...strata.lost, ...strata.down];
     // Regions without a leader were already down, and keep their share. The share of the newly affected Regions is
@@ -137,21 +137,21 @@ export class Reweighting {
     const calculatedIncrease =
       newlyDown.length >= minTrustedRegions
         ? 0
-        : this.unavailableBy(cluster, silentIndexes) - this.unavailableBy(cluster, earlierIndexes);
+        : this.unavailableBy(described, silentIndexes) - this.unavailableBy(described, earlierIndexes);
     const unavailable = Math.min(
       1,
       this.shareOf(alreadyDown) + (calculatedIncrease > 0 ? calculatedIncrease : this.shareOf(newlyDown)),
     );
     const lost =
-      strata.lost.length >= minTrustedRegions ? 0 : this.expected(cluster, this.nodesAt(goneIndexes)).lost;
+      strata.lost.length >= minTrustedRegions ? 0 : this.expected(described, this.nodesAt(goneIndexes)).lost;
     return { unavailable, lost: Math.min(unavailable, lost || this.shareOf(strata.lost)) };
   }
 
   /** Returns the cluster with the current settings, and only the stores that hold copies or may receive some. */
   private clusterNow(): Description {
     const { world } = this;
-    const { cluster } = this.pd;
-    const holding = cluster.stores.filter((_, storeIndex) => {
+    const { described } = this.pd;
+    const holding = described.stores.filter((_, storeIndex) => {
       const nodeState = world.now.stores[storeIndex]?.nodeState;
       return (
         nodeState !== 'Removed' &&
@@ -159,14 +159,14 @@ export class Reweighting {
       );
     });
     const nodes = holding.map(({ node }) => node);
-    return withStores({ ...cluster, nodes, regions: undefined, fewCopies: undefined }, holding);
+    return withStores({ ...described, nodes, regions: undefined, fewCopies: undefined }, holding);
   }
 
   /**
    * Returns the share of Regions that are expected to be unavailable if these stores fail. A store whose copies are
    * partly rebuilt elsewhere counts only by the fraction that remains on it, rounded up to tenths.
    */
-  private unavailableBy(cluster: Description, storeIndexes: readonly number[]): number {
+  private unavailableBy(described: Description, storeIndexes: readonly number[]): number {
     const tenthsOf = (storeIndex: number) =>
       Math.min(
         10,
@@ -177,7 +177,7 @@ export class Reweighting {
     const steps = [...new Set([0, ...storeIndexes.map(tenthsOf)])].sort((a, b) => a - b);
     return steps.slice(1).reduce((sum, tenths, index) => {
       const failed = this.nodesAt(storeIndexes.filter((storeIndex) => tenthsOf(storeIndex) >= tenths));
-      return sum + ((tenths - (steps[index] ?? 0)) / 10) * this.expected(cluster, failed).unavailable;
+      return sum + ((tenths - (steps[index] ?? 0)) / 10) * this.expected(described, failed).unavailable;
     }, 0);
   }
 
@@ -262,7 +262,7 @@ export class Reweighting {
   }
 
   private nodesAt(storeIndexes: readonly number[]): Node[] {
-    return storeIndexes.flatMap((storeIndex) => this.pd.cluster.stores[storeIndex]?.node ?? []);
+    return storeIndexes.flatMap((storeIndex) => this.pd.described.stores[storeIndex]?.node ?? []);
   }
 }
 

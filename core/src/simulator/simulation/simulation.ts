@@ -32,8 +32,8 @@ export interface SimulationRun {
 }
 
 /** Returns the number of Regions to simulate for a script. Each simulated Region may represent several real ones. */
-export function simulatedRegions({ start, cluster, writing }: Script): number {
-  const stores = cluster.stores.length;
+export function simulatedRegions({ start, described, writing }: Script): number {
+  const stores = described.stores.length;
   if (start.regions?.isWhole !== true) return sampleSize(stores);
   // A dump lists all Regions, and the sample is picked from them without balancing. A small sample would make evenly
   // filled stores look uneven, so use the largest size. With writes, each step visits every Region, so only raise the
@@ -103,7 +103,7 @@ export function* runningSimulation(
     stage.history?.noteChanges();
     isQuiet = !isBusy && !Number.isFinite(dueMs);
     if (isQuiet && writing === undefined) break;
-    if (isQuiet && endMs === undefined && (writing?.writes.busyUntilMs(pd.cluster) ?? 0) <= world.nowMs) {
+    if (isQuiet && endMs === undefined && (writing?.writes.busyUntilMs(pd.described) ?? 0) <= world.nowMs) {
       untilMs = Math.min(untilMs, settledMs(stage) + quietMs);
       endMs = untilMs;
     }
@@ -151,7 +151,7 @@ function* startingSteps(stage: Stage, operations: readonly Progress[], onBegin: 
 /** Continues the work that the dumps show in progress: repairs, and the draining of stores. */
 function resumeDumped(stage: Stage, layout: Layout): void {
   const { pd, world } = stage;
-  const { stores } = pd.cluster;
+  const { stores } = pd.described;
   if (layout.isDumped || stores.some(({ state }) => state === 'Offline'))
     pd.patrol.enqueue(world.regions.map(({ id }) => id));
   // For stores that are already silent at the start, begin the repair once they count as down.

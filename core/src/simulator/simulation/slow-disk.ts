@@ -23,7 +23,7 @@ const slowScoreFallsMs = 300_000;
 
 /** Returns true if the failure makes a write take at least TiKV's `inspect-interval`. */
 export function raisesSlowScore({ pd }: Stage, { how }: Failure): boolean {
-  return how.kind === 'slowDisk' && how.factor * healthyWriteMs >= pd.cluster.requests.inspectMs;
+  return how.kind === 'slowDisk' && how.factor * healthyWriteMs >= pd.described.requests.inspectMs;
 }
 
 /**
@@ -32,7 +32,7 @@ export function raisesSlowScore({ pd }: Stage, { how }: Failure): boolean {
  */
 export function* slowDisk(stage: Stage, fault: Fault, node: Node, storeIndex: number): Process {
   const { pd, world, faults } = stage;
-  const { requests, raftstore } = pd.cluster;
+  const { requests, raftstore } = pd.described;
   const isSlow = () => faults.nodesWith((failure) => raisesSlowScore(stage, failure)).has(node);
   const isFast = () => !isSlow();
   const evictedStore = () => world.now.stores.find(({ evictedAsSlow }) => evictedAsSlow);
@@ -40,7 +40,7 @@ export function* slowDisk(stage: Stage, fault: Fault, node: Node, storeIndex: nu
   const isAlreadyEvicted = () => world.storeIndex(evictedStore()?.id ?? 0) === storeIndex;
   const config = {
     ...defaultEvictSlowStore,
-    ...(!atLeast(pd.cluster.version, 'v8.5.3') && { recoveryMs: 600_000 }),
+    ...(!atLeast(pd.described.version, 'v8.5.3') && { recoveryMs: 600_000 }),
   };
   let state = initialEvictSlowStoreState;
   // The clock of PD's view stands still, so the scheduler is given the simulation's time.

@@ -183,13 +183,13 @@ export class Stage {
     layout: Layout,
     judge: Judge,
   ) {
-    const { start, cluster, steps, seed } = script;
-    this.pd = new Pd(cluster, layout, seed);
+    const { start, described, steps, seed } = script;
+    this.pd = new Pd(described, layout, seed);
     this.world = this.pd.world;
     this.members = new Set(start.nodes);
-    this.storeIndexByNode = new Map(cluster.stores.map(({ node }, storeIndex) => [node, storeIndex]));
+    this.storeIndexByNode = new Map(described.stores.map(({ node }, storeIndex) => [node, storeIndex]));
     const writes = script.writing && new Writes(this.world, this.pd.pace, layout, script.writing, script);
-    this.before = cluster.stores.map((_, storeIndex) => this.world.figuresOf(storeIndex));
+    this.before = described.stores.map((_, storeIndex) => this.world.figuresOf(storeIndex));
     const failing = new Set(
       steps.flatMap((step) => (step.kind === 'fail' && silences(step) ? nodesIn(step.domains) : [])),
     );
@@ -214,14 +214,15 @@ export class Stage {
     });
     this.reweighting = new Reweighting(start, this.pd, this.ledger, judge.expectedOutage);
     this.writing = writes && new WriteSteps(this, writes);
-    this.gaps = new Gaps(cluster, seed);
+    this.gaps = new Gaps(described, seed);
     this.random = randomStream(seed, 'election');
     // A store that is down from the start has already lost its leaders. Elect new ones now, so that no request waits
     // for them.
     if (this.downBefore.size > 0) elect(this.world, this.random);
     this.history = script.regions ? new RegionHistory(this.pd) : undefined;
     this.replication =
-      cluster.requests.drAutoSync && new Replication(this.pd, cluster.requests.drAutoSync, writes?.absences);
+      described.requests.drAutoSync &&
+      new Replication(this.pd, described.requests.drAutoSync, writes?.absences);
   }
 
   get nowMs(): number {
@@ -268,7 +269,7 @@ export class Stage {
     const members = [...this.members];
     const serving = members.filter((node) => !silent.has(node));
     const reach = this.reaches.during({ members, serving });
-    const service = withPdAfterCuts(serviceWithout({ ...pd.cluster, nodes: members }, domains), reach);
+    const service = withPdAfterCuts(serviceWithout({ ...pd.described, nodes: members }, domains), reach);
     // If PD has just regained its majority, its new leader waits for the Regions' heartbeats before it schedules.
     if (!pd.hasMajority && service.pd !== 'lost') pd.resumesMs = nowMs + prepareTimeoutMs;
     pd.hasMajority = service.pd !== 'lost';
@@ -279,7 +280,7 @@ export class Stage {
     this.reweighting.adjustWeights(isGone);
     this.history?.noteCorrections();
     const { cuts } = faults;
-    const idOf = (storeId: number) => this.script.cluster.storeById.get(storeId)?.node.id ?? '';
+    const idOf = (storeId: number) => this.script.described.storeById.get(storeId)?.node.id ?? '';
     const storesReach =
       cuts.length === 0
         ? undefined
@@ -295,7 +296,7 @@ export class Stage {
       leaders: figures.map(({ leaders }) => leaders),
       peers: figures.map(({ peers }) => peers),
       tMs: nowMs,
-      settings: pd.cluster,
+      settings: pd.described,
       haveCopiesMoved: this.reweighting.hasMoved,
       members,
       serving,
@@ -316,7 +317,7 @@ export class Stage {
   }
 
   private storeMatches(storeId: number, predicate: (node: Node) => boolean): boolean {
-    const node = this.script.cluster.storeById.get(storeId)?.node;
+    const node = this.script.described.storeById.get(storeId)?.node;
     return node !== undefined && predicate(node);
   }
 

@@ -179,7 +179,7 @@ export class WriteSteps {
     const { world, pd } = stage;
     let hasChanged = false;
     for (const { storeIndex, isFull } of this.writes.disks) {
-      const node = pd.cluster.stores[storeIndex]?.node;
+      const node = pd.described.stores[storeIndex]?.node;
       if (node === undefined || isFull === fullNodes.has(node)) continue;
       hasChanged = true;
       if (isFull) fullNodes.add(node);
@@ -207,11 +207,11 @@ export class WriteSteps {
       }
     }
     return {
-      cluster: pd.cluster,
+      described: pd.described,
       // The share of the requests that reach TiKV.
       served: period === undefined ? 1 : stopsService(period.service) ? 0 : 1 - (period.behindCut?.mid ?? 0),
       serving: stage.periods.at(-1)?.serving ?? stage.script.start.nodes,
-      isPdWorking: pd.hasMajority && !pd.cluster.view.config.schedule.haltScheduling,
+      isPdWorking: pd.hasMajority && !pd.described.view.config.schedule.haltScheduling,
       blocked,
       waitsForSite: replication && ((region, writing) => replication.blocksWrites(region, writing)),
       slowness,

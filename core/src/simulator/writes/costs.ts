@@ -39,10 +39,10 @@ export class Costs {
   readonly files: StoreFiles;
   private readonly diskTrafficCache = new Map<number, number>();
 
-  constructor(private readonly cluster: Description) {
-    const { data, demand } = cluster;
+  constructor(private readonly described: Description) {
+    const { data, demand } = described;
     const { subject } = demand;
-    const { raftLogBytes, growingShare } = storedSizeOf(cluster);
+    const { raftLogBytes, growingShare } = storedSizeOf(described);
     this.sheet = physicalSheetOf(demand);
     // Without an amount of data the formula has no value. The fallback is the typical compression ratio times the
     // space amplification, with TiKV's defaults.
@@ -75,7 +75,7 @@ export class Costs {
 
   /** Returns the disk traffic for each byte written to a store. A store with more data has more levels to compact. */
   diskTrafficPerByte(usedBytes: number): number {
-    const { subject } = this.cluster.demand;
+    const { subject } = this.described.demand;
     const data = this.figure('data');
     const initialBytes = (data * subject.copies * this.diskPerByte) / subject.stores;
     // Round the store's growth down to a power of `levelStep`, so that results can be cached.
@@ -91,7 +91,7 @@ export class Costs {
 
   /** Returns the bytes of Raft log that `peers` peers keep, as in the formula `raft_log`. */
   raftLogBytes(peers: number): number {
-    const bytesPerPeer = this.cluster.raftstore.logGcBytesLimit;
+    const bytesPerPeer = this.described.raftstore.logGcBytesLimit;
     return this.addsOverhead ? Math.min(peers * bytesPerPeer, this.figure('raft_engine_purge_threshold')) : 0;
   }
 

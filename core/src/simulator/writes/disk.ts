@@ -68,35 +68,36 @@ export class Disk {
   constructor(
     private readonly world: World,
     readonly storeIndex: number,
-    cluster: Description,
+    described: Description,
     private readonly costs: Costs,
   ) {
-    const node = cluster.stores[storeIndex]?.node;
-    const { diskBytesPerSecond, iops } = cluster.hardware.get(node?.id ?? '') ?? {};
+    const node = described.stores[storeIndex]?.node;
+    const { diskBytesPerSecond, iops } = described.hardware.get(node?.id ?? '') ?? {};
     const bytes = world.copiesBytesOn(storeIndex);
     this.atStart = {
       bytes,
       logBytes: Math.min(costs.raftLogBytes(world.figuresOf(storeIndex).peers), bytes / costs.diskPerByte),
     };
     this.isTikv = node?.role === 'tikv';
-    this.cores = (node?.role === 'tikv' ? coresOf(cluster, node) : undefined) ?? Number.POSITIVE_INFINITY;
-    this.storesOnMachine = cluster.stores.filter((other) => other.node.machine === node?.machine).length || 1;
+    this.cores = (node?.role === 'tikv' ? coresOf(described, node) : undefined) ?? Number.POSITIVE_INFINITY;
+    this.storesOnMachine =
+      described.stores.filter((other) => other.node.machine === node?.machine).length || 1;
     this.compaction = new Compaction(costs.backlog);
     this.bandwidth = this.isTikv ? diskSpeed(diskBytesPerSecond, iops) : Number.POSITIVE_INFINITY;
-    const { reserveBytes } = diskLimitsOf(cluster, world.capacityOf(storeIndex));
-    this.reserveBytes = this.isTikv && knowsFill({ cluster }) ? reserveBytes : undefined;
-    this.fixedBytes = this.fixedBytesOf(cluster, node?.id ?? '');
+    const { reserveBytes } = diskLimitsOf(described, world.capacityOf(storeIndex));
+    this.reserveBytes = this.isTikv && knowsFill({ described }) ? reserveBytes : undefined;
+    this.fixedBytes = this.fixedBytesOf(described, node?.id ?? '');
   }
 
   /** Returns the bytes that make the store start with the fill of its account. */
-  private fixedBytesOf(cluster: Description, id: string): number {
+  private fixedBytesOf(described: Description, id: string): number {
     const { costs, atStart, isTikv, reserveBytes } = this;
-    const { placeholderBytes = 0 } = (reserveBytes !== undefined && storeDisks(cluster).get(id)) || {};
+    const { placeholderBytes = 0 } = (reserveBytes !== undefined && storeDisks(described).get(id)) || {};
     const restBytes = (costs.describedScale - 1) * atStart.bytes;
     // With a dump, the simulation adds only the changes to the store's own figure.
-    const startsFromDump = cluster.dumps.includes('store');
+    const startsFromDump = described.dumps.includes('store');
     if (!isTikv) return startsFromDump ? -restBytes : 0;
-    if (!storedSizeOf(cluster).includesPlaceholder) return placeholderBytes;
+    if (!storedSizeOf(described).includesPlaceholder) return placeholderBytes;
     return startsFromDump ? 0 : restBytes;
   }
 

@@ -23,10 +23,10 @@ export interface Gates {
  * Returns a function that gives the gates for the serving nodes. The results are cached, because those nodes rarely
  * change between two steps of the writes.
  */
-export const gatesOf = remembered((cluster: Description) =>
+export const gatesOf = remembered((described: Description) =>
   remembered((serving: readonly Node[]): Gates => {
-    const { sheet, subject } = cluster.demand;
-    const tidbCpuUsage = servingLoad(cluster, serving).find(
+    const { sheet, subject } = described.demand;
+    const tidbCpuUsage = servingLoad(described, serving).find(
       (usage) => usage.component === 'tidb' && usage.resource === 'cpu',
     );
     return {

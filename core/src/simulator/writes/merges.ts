@@ -39,12 +39,12 @@ export class Merges {
   }
 
   /**
-   * Performs the merges that PD had time for since `sinceMs`. `cluster` has the current settings. If a piece may not
+   * Performs the merges that PD had time for since `sinceMs`. `described` has the current settings. If a piece may not
    * merge yet, or the time is used up, `nextMs` schedules another try.
    */
-  run(cluster: Description, sinceMs: number, isPdWorking: boolean): void {
+  run(described: Description, sinceMs: number, isPdWorking: boolean): void {
     const { nowMs } = this.world;
-    const limit = isPdWorking && this.isAnyAllowed ? cluster.view.config.schedule.mergeScheduleLimit : 0;
+    const limit = isPdWorking && this.isAnyAllowed ? described.view.config.schedule.mergeScheduleLimit : 0;
     let secondsLeft = (nowMs - sinceMs) / 1000;
     this.nextMs = Number.POSITIVE_INFINITY;
     for (const { pieces } of limit === 0 ? [] : this.pieces.ranges) {
@@ -52,7 +52,7 @@ export class Merges {
         const fromMs = piece.mergesFromMs ?? 0;
         if (fromMs > sinceMs) this.nextMs = Math.min(this.nextMs, Math.max(fromMs, nowMs + 1000));
         else if (secondsLeft <= 0) this.nextMs = Math.min(this.nextMs, nowMs + 60_000);
-        else if (this.isMergeable(piece)) secondsLeft -= this.merge(piece, secondsLeft, cluster, limit);
+        else if (this.isMergeable(piece)) secondsLeft -= this.merge(piece, secondsLeft, described, limit);
       }
     }
   }
@@ -93,8 +93,8 @@ export class Merges {
   }
 
   /** Merges a piece's Regions for up to `seconds`, and returns the seconds used. */
-  private merge(piece: Piece, seconds: number, cluster: Description, limit: number): number {
-    const secondsPerMerge = Math.max(1 / (limit * mergesPerSecond), moveSeconds(cluster, piece));
+  private merge(piece: Piece, seconds: number, described: Description, limit: number): number {
+    const secondsPerMerge = Math.max(1 / (limit * mergesPerSecond), moveSeconds(described, piece));
     // Merging ends when the Regions' mean size reaches `maxMergeBytes` × `mergedSizeFactor`.
     const minRegions = Math.max(1, Math.ceil(piece.bytes / (this.maxMergeBytes(piece) * mergedSizeFactor)));
     const possibleMerges = Math.max(0, piece.regions - minRegions);
@@ -106,7 +106,7 @@ export class Merges {
       return seconds;
     }
     const isSmall = minRegions === 1 && piece.bytes <= this.maxMergeBytes(piece);
-    return (merged + (isSmall ? this.absorb(piece, cluster) : 0)) * secondsPerMerge;
+    return (merged + (isSmall ? this.absorb(piece, described) : 0)) * secondsPerMerge;
   }
 
   /**

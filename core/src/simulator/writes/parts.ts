@@ -50,26 +50,30 @@ export interface Part {
  * dump, which has no data classes.
  */
 export function partsOf(
-  cluster: Description,
+  described: Description,
   costs: Costs,
   scenarioTables: ReadonlySet<string>,
   hasClasses: boolean,
 ): Part[] {
-  const { tables } = cluster.demand.subject.workload;
+  const { tables } = described.demand.subject.workload;
   const bytesOf = ({ rows, indexes }: SizedTable) => rows.bytes + indexes.bytes;
   const largest = new Set(tables.toSorted((a, b) => bytesOf(b) - bytesOf(a)).slice(0, maxTables));
   const rowBytes = costs.figure('row_bytes');
   const allTableParts = tables.flatMap((table, index) =>
     largest.has(table) || scenarioTables.has(table.name)
-      ? tableParts(table, hasClasses ? classOfTable(cluster.classes, cluster.view.rules, index) : 0, rowBytes)
+      ? tableParts(
+          table,
+          hasClasses ? classOfTable(described.classes, described.view.rules, index) : 0,
+          rowBytes,
+        )
       : [],
   );
   const byClass = groupBy(allTableParts, ({ dataClass }) => dataClass);
   // A scenario's `state` and the dumps may give another amount of data than the plan. That amount takes precedence,
   // so the plan's tables are scaled to match it.
   const bytesFactor = costs.dataBytes / (costs.figure('data') || costs.dataBytes || 1);
-  const regionsFactor = cluster.data.regions / (costs.figure('regions_count') || cluster.data.regions);
-  return (hasClasses ? cluster.classes : [{ share: 1 }]).flatMap(({ share }, dataClass) => {
+  const regionsFactor = described.data.regions / (costs.figure('regions_count') || described.data.regions);
+  return (hasClasses ? described.classes : [{ share: 1 }]).flatMap(({ share }, dataClass) => {
     const classParts = byClass.get(dataClass) ?? [];
     const bytes = share * costs.dataBytes;
     // Tables that exceed the bytes of their data class are scaled down to fit.
@@ -82,7 +86,10 @@ export function partsOf(
     // The data of this class that no table describes. It becomes one more part, with random keys.
     const rest = {
       bytes: Math.max(0, bytes - sum(parts.map((part) => part.bytes))),
-      regions: Math.max(1, Math.round(share * cluster.data.regions - sum(parts.map((part) => part.regions)))),
+      regions: Math.max(
+        1,
+        Math.round(share * described.data.regions - sum(parts.map((part) => part.regions))),
+      ),
     };
     if (parts.length > 0 && rest.bytes <= 1e-9 * bytes) return parts;
     const keys = { entryBytes: rowBytes, entries: 1, tails: randomKeys, partitions: 1 };

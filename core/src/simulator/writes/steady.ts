@@ -18,13 +18,13 @@ export interface SteadyWrites {
 const dayMs = 86_400_000;
 
 /** Returns the writes with which a simulation of the plan starts. No limit is assumed to refuse any. */
-export function steadyWrites(cluster: Description, costs: Costs): SteadyWrites {
-  const ranges = partsOf(cluster, costs, new Set(), false).map((part) => ({
-    ...emptyRange(part, cluster.view.config.regionLimits),
+export function steadyWrites(described: Description, costs: Costs): SteadyWrites {
+  const ranges = partsOf(described, costs, new Set(), false).map((part) => ({
+    ...emptyRange(part, described.view.config.regionLimits),
     bytes: part.bytes,
   }));
   const rates = new Map(ranges.map((range) => [range.part, { toTails: 0, even: 0, evenInserts: 0 }]));
-  const { streams } = planStreams(cluster, [0, dayMs], { ranges }, costs);
+  const { streams } = planStreams(described, [0, dayMs], { ranges }, costs);
   for (const stream of streams)
     for (const { range, share } of stream.targets) {
       const rate = rates.get(range.part);

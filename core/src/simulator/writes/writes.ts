@@ -36,7 +36,7 @@ export interface Writing {
 /** The state of the cluster, as far as writes depend on it. */
 export interface Conditions {
   /** The cluster with the current settings. */
-  readonly cluster: Description;
+  readonly described: Description;
   /** The share of the requests that reach TiKV. */
   readonly served: number;
   readonly serving: readonly Node[];
@@ -84,9 +84,9 @@ export class Writes {
     readonly writing: Writing,
     {
       start,
-      cluster,
+      described,
       seed,
-    }: { readonly start: Description; readonly cluster: Description; readonly seed: number },
+    }: { readonly start: Description; readonly described: Description; readonly seed: number },
   ) {
     const costs = new Costs(start);
     const copyBytes = start.data.copyBytes * world.weight;
@@ -105,7 +105,7 @@ export class Writes {
     this.merges = new Merges(world, this.pieces);
     this.garbage = new Garbage(this.pieces, this.merges, costs);
     this.absences = new Absences(world, this.pieces, logRuleOf(start));
-    this.disks = cluster.stores.map((_, storeIndex) => new Disk(world, storeIndex, cluster, costs));
+    this.disks = described.stores.map((_, storeIndex) => new Disk(world, storeIndex, described, costs));
     this.record = new WriteRecord(world, this.disks);
     this.measure();
   }
@@ -114,9 +114,9 @@ export class Writes {
    * Returns the time at which the last work in progress ends by itself: a load, garbage collection, merges, or the
    * catch-up of a store that has returned.
    */
-  busyUntilMs(cluster: Description): number {
+  busyUntilMs(described: Description): number {
     const ends = [
-      this.garbage.nextMs(this.world.nowMs, this.lifeMs(cluster)),
+      this.garbage.nextMs(this.world.nowMs, this.lifeMs(described)),
       this.merges.nextMs,
       ...this.loads.map(({ toMs }) => toMs),
       ...[...this.absences.caughtUp.values()].map(({ endsMs }) => endsMs),
@@ -154,7 +154,7 @@ export class Writes {
   }
 
   /** Applies the writes since the last step. Returns true if the data has changed. */
-  advance({ cluster, isPdWorking }: Conditions): boolean {
+  advance({ described, isPdWorking }: Conditions): boolean {
     const { flows, pieces, lastMs } = this;
     const { nowMs } = this.world;
     if (flows === undefined || nowMs <= lastMs) return this.hasFilledDisk && this.measure();
@@ -172,9 +172,9 @@ export class Writes {
     }
     this.record.inserted += flows.accepted * seconds - overwritten;
     this.record.add(flows, seconds, this.costs);
-    this.garbage.collect(lastMs, nowMs, this.lifeMs(cluster), overwritten);
+    this.garbage.collect(lastMs, nowMs, this.lifeMs(described), overwritten);
     if (isPdWorking) pieces.split();
-    this.merges.run(cluster, lastMs, isPdWorking);
+    this.merges.run(described, lastMs, isPdWorking);
     for (const disk of this.disks)
       [disk.snapshotRate, disk.snapshotBytes] = [disk.snapshotBytes / seconds, 0];
     [this.lastMs, this.stepSeconds] = [nowMs, seconds];
@@ -220,13 +220,13 @@ export class Writes {
   /** Computes the flows from now on, and how long they last. `untilMs` is the end of the simulation, if known. */
   solve(conditions: Conditions, untilMs: number | undefined): Flows {
     const { world, pieces, costs, disks } = this;
-    const { cluster, served, slowness } = conditions;
+    const { described, served, slowness } = conditions;
     const { nowMs } = world;
     const maxStepMs = Math.max(1000, (untilMs ?? 4 * nowMs) / stepLimits.minSteps);
     // The plan's rates are taken over this span, which assumes that the next step is as long as the last one.
     const span = [nowMs, nowMs + Math.min(maxStepMs, Math.max(1000, 1000 * this.stepSeconds))] as const;
     const planned = this.writing.isPlanned
-      ? planStreams(cluster, span, pieces, costs)
+      ? planStreams(described, span, pieces, costs)
       : { streams: [], reads: noReads };
     const loads = this.loads.filter(({ toMs }) => toMs > nowMs);
     const streams = [...planned.streams, ...loads.flatMap((load) => loadStreams(load, pieces, costs))];
@@ -246,7 +246,7 @@ export class Writes {
     }
     const flows = flowsOf(world, streams, costs, {
       served,
-      gates: gatesOf(cluster)(conditions.serving),
+      gates: gatesOf(described)(conditions.serving),
       reads: planned.reads,
       readShare: readShareOf,
       blocked,
@@ -282,13 +282,13 @@ export class Writes {
             100,
             Math.min(
               maxStepMs,
-              hasWrites ? 1000 * this.secondsToChange(flows, cluster, remainingSeconds) : maxStepMs,
+              hasWrites ? 1000 * this.secondsToChange(flows, described, remainingSeconds) : maxStepMs,
             ),
           ),
         ),
       ...loads.map(({ toMs }) => toMs),
       this.absences.nextMs,
-      this.garbage.nextMs(nowMs, this.lifeMs(cluster)),
+      this.garbage.nextMs(nowMs, this.lifeMs(described)),
       Math.max(nowMs + 1000, this.merges.nextMs),
     );
     return flows;

@@ -11,9 +11,9 @@ import { filesOf, pairs, rulesOf, runningFilesOf, type Shape, secret, storesOf, 
 import { linesOf, runbookOf } from './written';
 
 /** The labels that PD has for each TiKV of the topology, by its machine. */
-function labelsOf({ cluster, topology }: ClusterState) {
+function labelsOf({ described, topology }: ClusterState) {
   return Object.fromEntries(
-    cluster.stores.flatMap(({ node, store }) => {
+    described.stores.flatMap(({ node, store }) => {
       const server = topology.servers.get(node.id);
       const labels = Object.fromEntries(store.labels.map(({ key, value }) => [key, value]));
       return server?.role === 'tikv' ? [[server.host?.value, labels]] : [];
@@ -23,7 +23,7 @@ function labelsOf({ cluster, topology }: ClusterState) {
 
 /** The expected values come from the drawn shapes, and not from the plan's own proof. */
 function assertReached({ state, start }: Runbook, today: Shape, wanted: Shape): void {
-  const { cluster, topology, sql } = state;
+  const { described, topology, sql } = state;
   const { global, server_configs, ...sections } = topologyOf(wanted);
   assert.deepEqual(
     [...topology.servers.values()].map(({ section, host }) => `${section} ${host?.value}`).sort(),
@@ -43,10 +43,10 @@ function assertReached({ state, start }: Runbook, today: Shape, wanted: Shape): 
   const losesIsolation =
     today.hostKey !== wanted.hostKey && (today.rules !== 'none' || today.isolation === today.hostKey);
   const inPd = wanted.rules === 'none' ? wanted : { ...today, ...(losesIsolation && { isolation: '' }) };
-  const { replication, schedule } = cluster.view.config;
+  const { replication, schedule } = described.view.config;
   assert.deepEqual(
     [
-      cluster.version,
+      described.version,
       replication.maxReplicas,
       replication.locationLabels,
       replication.isolationLevel,
@@ -73,7 +73,7 @@ function assertReached({ state, start }: Runbook, today: Shape, wanted: Shape): 
     labelsOf(state),
     Object.fromEntries(storesOf(wanted).map(({ host, labels }) => [host, { ...labels, ...drifted(host) }])),
   );
-  const rules = cluster.rules?.rules ?? [];
+  const rules = described.rules?.rules ?? [];
   assert.deepEqual(
     rules
       .filter(({ groupId }) => groupId === 'pd')
@@ -91,7 +91,7 @@ function assertReached({ state, start }: Runbook, today: Shape, wanted: Shape): 
 
 /** What a rollback must bring back. */
 function pictureOf(state: ClusterState, today: Shape) {
-  const { cluster, topology, sql, pdSettings } = state;
+  const { described, topology, sql, pdSettings } = state;
   const isThere = (owner: string) => !/:\d+/.test(owner) || topology.servers.has(owner.split(' ')[0] ?? '');
   // Without TiFlash, the tables have no replicas before any statement sets that.
   const implied = today.tiflash.length === 0 ? [['TIFLASH REPLICA', '0'] as const] : [];
@@ -99,8 +99,8 @@ function pictureOf(state: ClusterState, today: Shape) {
     servers: [...topology.servers.keys()].map(hostPort).sort(),
     leaving: topology.leaving,
     maps: new Map([...topology.maps].filter(([owner, values]) => values.size > 0 && isThere(owner))),
-    config: cluster.view.config,
-    rules: ruleTexts(cluster.rules),
+    config: described.view.config,
+    rules: ruleTexts(described.rules),
     labels: labelsOf(state),
     // An online setting has no entry until it is set.
     sql: new Map([...implied, ...sql].filter(([name]) => !name.startsWith('CONFIG'))),

@@ -98,9 +98,9 @@ describe('the leaving stores before and after a change', () => {
   ] as const)
     it(`${name}: ${leaving}, of which ${assumed} are assumed`, () => {
       const { sides } = opened({ today: inputFiles(today), wanted: inputFiles(wanted) });
-      for (const cluster of [sides.today.description, sides.end()])
+      for (const described of [sides.today.described, sides.end()])
         assert.deepEqual(
-          [absentNodes(cluster).leaving.size, cluster.assumedLeaving.length],
+          [absentNodes(described).leaving.size, described.assumedLeaving.length],
           [leaving, assumed],
         );
     });

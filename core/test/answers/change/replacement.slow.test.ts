@@ -132,7 +132,7 @@ describe('nine stores for nine', () => {
       const { data } = opened({
         today: inputFiles(cluster({ stores: 9 })),
         wanted: inputFiles(cluster({ stores: 9 })),
-      }).sides.today.description;
+      }).sides.today.described;
       const ratio = copied / (3 * data.regions * data.copyBytes);
       assert.ok(ratio > 0.99 && ratio <= 1.05, `${ratio}`);
     });

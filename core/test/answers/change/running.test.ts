@@ -180,7 +180,7 @@ table('a node that only a dump has', [
 
 describe('a store that only a dump has', () => {
   it('is part of the cluster after the change', () =>
-    assert.equal(runbookOf(running(extra), tuned()).sides.wanted.description.stores.length, 9));
+    assert.equal(runbookOf(running(extra), tuned()).sides.wanted.described.stores.length, 9));
 
   it('is removed if the file is compared with the dumps alone', () => {
     const files = { today: inputFiles(running(extra)), wanted: inputFiles(base), isFromDumps: true };

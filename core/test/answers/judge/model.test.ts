@@ -12,10 +12,10 @@ import { memberSignatures } from '#core/answers/judge/store-signatures';
 import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';
 import { describedBy, zoned } from '../../cluster-of';
-import { described, describedWithPlan } from '../../described';
+import { describedWithPlan, descriptionOf } from '../../described';
 import { filesOf, type Shape } from '../../model/capacity/clusters';
 
-const modelOf = (shape: Shape, plan = '') => survivalModels(described(filesOf(shape, plan))).main;
+const modelOf = (shape: Shape, plan = '') => survivalModels(descriptionOf(filesOf(shape, plan))).main;
 const zonesOf = ({ levels }: SurvivalModel) => levels[0]?.domains ?? [];
 const inZones = (...values: string[]) => ({ label_constraints: [{ key: 'zone', op: 'in', values }] });
 const six = { tikv: [2, 2, 2] };
@@ -47,16 +47,16 @@ describe('the judge’s model', () => {
         { count: 3, ...inZones('z1', 'z2') },
         { id: 'more', role, count: 1, ...inZones(zone) },
       ];
-      assert.equal(hasLearnersAmongVoters(described(filesOf({ ...six, rules }, ''))), isAmong);
+      assert.equal(hasLearnersAmongVoters(descriptionOf(filesOf({ ...six, rules }, ''))), isAmong);
     });
 
   it('tells TiFlash nodes apart by their disks', () => {
-    const cluster = describedWithPlan(
+    const described = describedWithPlan(
       `${zoned(3, 1)}tiflash_servers: [{ host: a }, { host: b }, { host: c }]`,
       'hardware: { tiflash: { disk: 1 TB } }\nhosts: { c: { disk: 2 TB } }',
     );
-    const { byRole, alreadyFailed } = survivalModels(cluster).main;
-    const [a, b, c] = memberSignatures(byRole, cluster, alreadyFailed).tiflash;
+    const { byRole, alreadyFailed } = survivalModels(described).main;
+    const [a, b, c] = memberSignatures(byRole, described, alreadyFailed).tiflash;
     assert.deepEqual([a === b, a === c], [true, false]);
   });
 
@@ -77,7 +77,7 @@ spec:
   tikv: { replicas: ${pods} }
 ${Array.from({ length: down }, (_, at) => `# regionwise: pod=a-tikv-${at} state=Down\n`).join('')}`;
       assert.equal(
-        downInGuessedZones(survivalModels(described([{ path: 'a.yaml', text: manifest }])).main),
+        downInGuessedZones(survivalModels(descriptionOf([{ path: 'a.yaml', text: manifest }])).main),
         expected,
       );
     });
@@ -172,8 +172,8 @@ describe('the repair of lost stores', () => {
     [2, 'rebuilds'],
   ] as const)
     it(`is certain with ${hosts} labelled stores in each isolated zone: ${rebuilding}`, () => {
-      const cluster = describedBy(zoned(3, hosts, { 'replication.isolation-level': 'zone' }));
-      assert.deepEqual(toEnd(judgingSelfRepair(cluster)), {
+      const described = describedBy(zoned(3, hosts, { 'replication.isolation-level': 'zone' }));
+      assert.deepEqual(toEnd(judgingSelfRepair(described)), {
         store: rebuilding,
         machine: rebuilding,
         isProbable: false,

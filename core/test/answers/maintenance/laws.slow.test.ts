@@ -23,7 +23,7 @@ const clusters: fc.Arbitrary<readonly InputFile[]> = fc.oneof(
 const together = (files: readonly InputFile[], machines: readonly string[]) =>
   planned(files, { stop: machines.map((name) => `machine=${name}`) });
 
-function described(files: readonly InputFile[]) {
+function descriptionOf(files: readonly InputFile[]) {
   const opened = openCluster(files, { language: 'en' });
   assert.ok(opened.ok);
   return describeCluster(opened.result.cluster, opened.result.plan);
@@ -70,7 +70,7 @@ describe('the laws of maintenance', () => {
       fc.property(clusters, (files) => {
         const { waves, blocked, down } = planned(files);
         const all = new Set(
-          described(files).nodes.map(({ kubernetesNode, machineName }) => kubernetesNode ?? machineName),
+          descriptionOf(files).nodes.map(({ kubernetesNode, machineName }) => kubernetesNode ?? machineName),
         );
         const placed = [
           ...waves.flatMap(({ machines }) => machines),
@@ -131,9 +131,9 @@ describe('the laws of maintenance', () => {
   it('give the hover on a machine the mark of its stop', () => {
     fc.assert(
       fc.property(clusters, fc.nat(), (files, pick) => {
-        const cluster = described(files);
-        const node = cluster.nodes[pick % cluster.nodes.length];
-        const hover = node && toEnd(judgingTakeDowns(cluster, [], 'en')).get(node.id);
+        const described = descriptionOf(files);
+        const node = described.nodes[pick % described.nodes.length];
+        const hover = node && toEnd(judgingTakeDowns(described, [], 'en')).get(node.id);
         const { outcome } = together(files, [node?.machineName ?? '']);
         // The hover leaves errors in the files and a present outage to the findings.
         if (hover && !['files', 'now', 'replicas', 'pods'].includes(outcome.decidedBy ?? ''))

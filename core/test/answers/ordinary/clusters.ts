@@ -67,7 +67,7 @@ export function filesOf(cluster: Ordinary, plan = ''): InputFile[] {
   ];
 }
 
-export function described(files: readonly InputFile[]) {
+export function descriptionOf(files: readonly InputFile[]) {
   const { clusters, plans } = openWorkspace(files);
   const [cluster] = clusters;
   assert.ok(cluster);

@@ -5,7 +5,7 @@ import { trialSize } from '#core/answers/size/quick-size';
 import { compare, simulate } from '#core/index';
 import { size } from '../../lazy-size/library';
 import {
-  described,
+  descriptionOf,
   filesOf,
   gib,
   nameOf,
@@ -40,14 +40,14 @@ const withData = (cluster: Ordinary, bytes: number) =>
   filesOf(cluster, `workload: { sizeOnDisk: ${Math.round(bytes)} B, qps: 100 }`);
 
 function lacksStores(cluster: Ordinary, bytes: number): boolean {
-  const { needs } = trialSize(described(withData(cluster, bytes)), { language: 'en' });
+  const { needs } = trialSize(descriptionOf(withData(cluster, bytes)), { language: 'en' });
   return needs.some(({ component, short }) => component === 'tikv' && short !== null);
 }
 
 describe('the answers for ordinary clusters', () => {
   law('give the room that arithmetic gives', everyLayout, (cluster) => {
     const [inPlace, anywhere] = roomByHand(cluster);
-    const { usedBytes, usedBytesInPlace, innodbSize } = holdsOf(described(filesOf(cluster)));
+    const { usedBytes, usedBytesInPlace, innodbSize } = holdsOf(descriptionOf(filesOf(cluster)));
     assert.ok(Math.abs((usedBytes ?? 0) / anywhere - 1) < 0.005, `${usedBytes}`);
     assert.ok(Math.abs((usedBytesInPlace ?? 0) / inPlace - 1) < 0.005, `${usedBytesInPlace}`);
     assert.ok(innodbSize && innodbSize.low > innodbSize.high / 4);

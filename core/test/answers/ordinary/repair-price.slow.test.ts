@@ -5,7 +5,7 @@ import { simulate, survive } from '#core/index';
 import { regionTable } from '#core/present';
 import { size } from '../../lazy-size/library';
 import { assertLaws } from '../agreement/examples';
-import { described } from './clusters';
+import { descriptionOf } from './clusters';
 import { type Layout, layoutFiles } from './layouts';
 
 const none = /^$/;
@@ -43,7 +43,7 @@ describe('the price of a repair', () => {
       const simulated = simulate(files, { fail, regions: true });
       assert.ok(survived.ok && sized.ok && simulated.ok);
       for (const { result } of [survived, sized, simulated]) assert.match(result.repairPrice ?? '', price);
-      assert.match(render(storeRepairPrice(described(files)) ?? '', 'en'), price);
+      assert.match(render(storeRepairPrice(descriptionOf(files)) ?? '', 'en'), price);
 
       const { examples = [], crowdedExample, horizonMs } = simulated.result;
       assertLaws(simulated.result);

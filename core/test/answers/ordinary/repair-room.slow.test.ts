@@ -6,7 +6,7 @@ import { render } from '#core/base/messages/message';
 import { check, survive, why } from '#core/index';
 import type { InputFile } from '#core/workspace/files';
 import { size } from '../../lazy-size/library';
-import { described, filesOf, gib, type Ordinary } from './clusters';
+import { descriptionOf, filesOf, gib, type Ordinary } from './clusters';
 
 const six: Ordinary = { stores: 6, labels: 'zones', diskBytes: 2e12, platform: 'tiup' };
 
@@ -121,7 +121,7 @@ describe('the limits of the disks', () => {
     ['three stores, which repair nothing', filesOf(three), []],
   ] as const)
     it(`lists those that differ for ${name}`, () => {
-      const rows = holdsOf(described(files)).fills?.rows ?? [];
+      const rows = holdsOf(descriptionOf(files)).fills?.rows ?? [];
       assert.equal(rows.length, fills.length);
       for (const [index, { fill }] of rows.entries())
         assert.ok(Math.abs(100 * fill - (fills[index] ?? 0)) < 0.2, `${fill}`);
@@ -137,12 +137,12 @@ describe('the limits of the disks', () => {
   ] as const)
     it(`lets data take ${usable} of ${disk} GiB with a reserve of ${reserve}`, () => {
       const files = filesOf({ ...three, diskBytes: disk * gib });
-      const cluster = described(
+      const described = descriptionOf(
         replaced(files, '  pd:\n', `  tikv: { storage.reserve-space: ${reserve} }\n  pd:\n`),
       );
-      assert.ok(Math.abs((holdsOf(cluster).usedBytes ?? -gib) / gib - 3 * usable) <= 0.02 * usable);
+      assert.ok(Math.abs((holdsOf(described).usedBytes ?? -gib) / gib - 3 * usable) <= 0.02 * usable);
       assert.match(
-        render(holdingsOf(cluster)[0]?.titles[0] ?? '', 'en'),
+        render(holdingsOf(described)[0]?.titles[0] ?? '', 'en'),
         usable > 0 ? /^Fits [1-9]/ : /storage\.reserve-space/,
       );
     });
@@ -170,7 +170,7 @@ describe('the limits of the disks', () => {
   for (const key of ['innodbSize', 'exportSize', 'data', 'sizeOnDisk'])
     it(`keeps the range in MySQL once ${key} is entered`, () => {
       const [bare = 0, entered = Infinity] = ['', `workload: { ${key}: 2 TB, qps: 30000 }`].map((plan) => {
-        const range = holdsOf(described(filesOf(six, plan))).innodbSize;
+        const range = holdsOf(descriptionOf(filesOf(six, plan))).innodbSize;
         return range ? range.high / range.low : undefined;
       });
       assert.ok(entered < 1.02 * bare, `${entered} against ${bare}`);

@@ -57,7 +57,7 @@ function resultOf<Result>(answer: { ok: true; result: Result } | { ok: false; pr
   return answer.ok ? answer.result : assert.fail(answer.problem);
 }
 
-function described(files: readonly InputFile[]): Description {
+function descriptionOf(files: readonly InputFile[]): Description {
   const {
     clusters: [cluster],
     plans,
@@ -68,19 +68,19 @@ function described(files: readonly InputFile[]): Description {
 
 /** What `size` orders, without its figures. */
 function missing(files: readonly InputFile[]): Order[] {
-  return ordersOf(described(files)).filter(({ short }) => short !== null);
+  return ordersOf(descriptionOf(files)).filter(({ short }) => short !== null);
 }
 
 /** The answer of `survive --require`, without the table of all other failures. */
 function safetyOf(files: readonly InputFile[], level: string): Safety {
-  const cluster = described(files);
-  const asked = safetyQuestion(cluster, { require: level });
+  const described = descriptionOf(files);
+  const asked = safetyQuestion(described, { require: level });
   assert.ok(asked.ok);
-  return rendered(toEnd(answeringSafety(cluster, asked.result)), 'en');
+  return rendered(toEnd(answeringSafety(described, asked.result)), 'en');
 }
 
 function withNodes(files: readonly InputFile[], needs: readonly Order[]): InputFile[] {
-  const edits = addNodes(described(files), needs);
+  const edits = addNodes(descriptionOf(files), needs);
   assert.ok(edits);
   return files.map(({ path, text }) => ({
     path,
@@ -144,8 +144,8 @@ function assertOrderIsEnough(shape: Shape, { hotGb, coldGb, qps, level }: Worklo
       before,
       needs.map((need) => (need === short ? oneFewer(need) : need)),
     );
-    const cluster = described(smaller);
-    const { shortfalls, tooFew } = judgeCapacity(placedFleetOf(cluster), cluster.demand, {
+    const described = descriptionOf(smaller);
+    const { shortfalls, tooFew } = judgeCapacity(placedFleetOf(described), described.demand, {
       month: 0,
       end: 'mid',
     });

@@ -50,11 +50,11 @@ objectives: { survive: ${level} }`;
   return proposal.ok ? proposal.result : assert.fail();
 }
 
-const described = ({ cluster, plan }: Proposal) => describeCluster(cluster, plan);
+const descriptionOf = ({ cluster, plan }: Proposal) => describeCluster(cluster, plan);
 
 /** The nodes that the cluster has once its order is bought. */
 function countsOf(drawn: Drawn, sharesDisks = false) {
-  const [tikv = 0, tidb = 0] = ordersOf(described(opened(drawn, sharesDisks))).map(({ count, present }) =>
+  const [tikv = 0, tidb = 0] = ordersOf(descriptionOf(opened(drawn, sharesDisks))).map(({ count, present }) =>
     Math.max(count.mid, present),
   );
   return { tikv, tidb };
@@ -84,10 +84,10 @@ function holds(law: (drawn: Drawn) => void, usualRuns: number) {
 }
 
 function assertTight(drawn: Drawn): void {
-  const cluster = described(opened(drawn));
-  for (const order of ordersOf(cluster)) {
+  const described = descriptionOf(opened(drawn));
+  for (const order of ordersOf(described)) {
     const { component, short, because, raisedFrom, count } = order;
-    const basis = basisOf(cluster, order, 12, undefined);
+    const basis = basisOf(described, order, 12, undefined);
     if (basis === null) assert.ok(!short || because === 'failures' || raisedFrom !== undefined, component);
     else {
       assert.ok(basis.use <= basis.limit && basis.limit < basis.fewer.use, component);
@@ -129,7 +129,7 @@ describe('a count', () => {
       qps: 31_655,
       growth: '30 %',
     } satisfies Drawn;
-    assert.equal(ordersOf(described(opened(drawn)))[0]?.because, 'cpu');
+    assert.equal(ordersOf(descriptionOf(opened(drawn)))[0]?.because, 'cpu');
   });
 
   it('has no spare TiDB beside unevenly spread stores', () => {
@@ -166,7 +166,7 @@ describe('a count', () => {
     holds((drawn) => {
       const proposal = opened(drawn);
       const { tried, noRemedy } = toEnd(findingRemedies(proposal, { language }));
-      const isShort = ordersOf(described(proposal)).some(({ short }) => short !== null);
+      const isShort = ordersOf(descriptionOf(proposal)).some(({ short }) => short !== null);
       assert.equal(
         tried.some(({ remedy }) => remedy.kind === 'nodes'),
         isShort,
@@ -174,7 +174,7 @@ describe('a count', () => {
       );
       for (const { proposal: after } of tried)
         assert.deepEqual(
-          quickSize(described(after), { language }).outcome.conditions.filter(isLackOfCapacity),
+          quickSize(descriptionOf(after), { language }).outcome.conditions.filter(isLackOfCapacity),
           [],
         );
     }, 1),

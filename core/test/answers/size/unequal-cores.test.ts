@@ -11,7 +11,7 @@ import type { InputFile } from '#core/workspace/files';
 import { openWorkspace } from '#core/workspace/workspace';
 import { filesOf, leadersInFirstZone } from '../../model/capacity/clusters';
 
-function described(files: readonly InputFile[]) {
+function descriptionOf(files: readonly InputFile[]) {
   const { clusters, plans } = openWorkspace(files);
   const [cluster] = clusters;
   assert.ok(cluster);
@@ -32,13 +32,13 @@ describe('an order for stores with unequal cores', () => {
       },
       `workload: { qps: 79996, reads: 80 %, tables: ${tables} }\nobjectives: { survive: host }\nobserved: { regions: 1000 }`,
     );
-    const before = described(files);
+    const before = descriptionOf(files);
     const edits =
       addNodes(
         before,
         ordersOf(before).filter(({ short }) => short !== null),
       ) ?? [];
-    const after = described(
+    const after = descriptionOf(
       files.map(({ path, text }) => ({
         path,
         text: applyEdits(
@@ -59,7 +59,7 @@ describe('a store with few cores and a small disk', () => {
   // With nearly empty disks, it has as many copies, and so writes, as the others. As the disks fill, it gets fewer.
   const orderAt = (qps: number, growth: string) => {
     const plan = `workload: { data: 20 GB, qps: ${qps}, reads: 10 %, growth: ${growth} }\nobjectives: { survive: none }`;
-    const [tikv] = ordersOf(described(filesOf({ tikv: [3, 3, 3], first: 'cpu: 4, disk: 200 GB' }, plan)));
+    const [tikv] = ordersOf(descriptionOf(filesOf({ tikv: [3, 3, 3], first: 'cpu: 4, disk: 200 GB' }, plan)));
     return { because: tikv?.because, from: tikv?.short?.month, count: tikv?.count.mid ?? 0 };
   };
 
@@ -75,18 +75,18 @@ describe('a store with few cores and a small disk', () => {
     for (const disk of ['200 GB', '600 GB', '3 TB'])
       it(`has the same CPU in size and survive after a loss, with ${data} of data and a disk of ${disk}`, () => {
         const plan = `workload: { data: ${data}, qps: 60000, reads: 10 % }\nobjectives: { survive: host }`;
-        const cluster = described(filesOf({ tikv: [3, 3, 3], first: `cpu: 4, disk: ${disk}` }, plan));
+        const described = descriptionOf(filesOf({ tikv: [3, 3, 3], first: `cpu: 4, disk: ${disk}` }, plan));
         const highestCpu = (usages: readonly Usage[]) =>
           Math.max(
             ...usages.map(({ component, resource, use }) =>
               `${component} ${resource}` === 'tikv cpu' ? use : 0,
             ),
           );
-        const inSize = judgedUsages(placedFleetOf(cluster), cluster.demand, { month: 0, end: 'mid' });
-        const inSurvive = cluster.nodes.flatMap((lost) =>
+        const inSize = judgedUsages(placedFleetOf(described), described.demand, { month: 0, end: 'mid' });
+        const inSurvive = described.nodes.flatMap((lost) =>
           servingLoad(
-            cluster,
-            cluster.nodes.filter((node) => node !== lost),
+            described,
+            described.nodes.filter((node) => node !== lost),
           ),
         );
         assert.ok(highestCpu(inSize) > 0.8);

@@ -205,7 +205,7 @@ describe('survive: stores that are not alike', () => {
   });
 
   it('is computed in steps, and gives the same answer each time', () => {
-    const cluster = describedBy(
+    const described = describedBy(
       topology({
         pd,
         tidb,
@@ -214,9 +214,9 @@ describe('survive: stores that are not alike', () => {
       }),
     );
     let steps = 0;
-    for (const _ of surviving(cluster, { language: 'en' })) steps++;
+    for (const _ of surviving(described, { language: 'en' })) steps++;
     assert.ok(steps > 10, `${steps}`);
-    const [one, other] = [1, 2].map(() => toEnd(surviving(cluster, { language: 'en' })));
+    const [one, other] = [1, 2].map(() => toEnd(surviving(described, { language: 'en' })));
     assert.deepEqual(one, other);
     assert.ok(one?.levels.every(({ failures }) => failures.every(({ spread }) => spread !== undefined)));
   });

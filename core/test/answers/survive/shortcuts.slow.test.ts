@@ -15,7 +15,7 @@ import type { InputFile } from '#core/workspace/files';
 import { openWorkspace } from '#core/workspace/workspace';
 import { filesOf, type Realistic, usual } from '../agreement/realistic';
 
-function described(files: readonly InputFile[]): Description {
+function descriptionOf(files: readonly InputFile[]): Description {
   const { clusters, plans } = openWorkspace(files);
   assert.ok(clusters[0]);
   return describeCluster(clusters[0], plans.get(clusters[0]));
@@ -46,7 +46,7 @@ function layoutFiles(layout: string, replicas = 3, usedGb = 500): InputFile[] {
   ];
 }
 
-const modelOf = (files: readonly InputFile[]) => survivalModels(described(files)).main;
+const modelOf = (files: readonly InputFile[]) => survivalModels(descriptionOf(files)).main;
 
 describe('a sample of Regions', () => {
   const rows = [
@@ -83,12 +83,12 @@ describe('a sample of Regions', () => {
       location_labels: ['zone', 'rack', 'host'],
     };
     const rules = [voters, { group_id: 'pd', id: 'reads', role: 'learner', count: 1 }];
-    const cluster = described([
+    const described = descriptionOf([
       ...layoutFiles('a4 a4 | a4 a4 | a4 a4'),
       { path: 'rules.json', text: JSON.stringify(rules) },
     ]);
-    assert.ok(survivalModels(cluster).main.hasSample);
-    const failures = toEnd(judgingEffects(cluster, 'en'))?.levels.find(
+    assert.ok(survivalModels(described).main.hasSample);
+    const failures = toEnd(judgingEffects(described, 'en'))?.levels.find(
       ({ level }) => level === 'host',
     )?.failures;
     // There are 6 hosts, 12 pairs in two zones, and 3 pairs in one zone.
@@ -106,10 +106,10 @@ describe('a sample of Regions', () => {
   ] as const;
   for (const [layout, usedGb, lost, isMisleading] of nearlyFull)
     it(`finds little room on ${layout}, ${isMisleading ? 'unlike' : 'like'} the formulas`, () => {
-      const { cluster, byRole } = modelOf(layoutFiles(layout, 3, usedGb));
+      const { described, byRole } = modelOf(layoutFiles(layout, 3, usedGb));
       const nodes = new Set(lost.flatMap((index) => byRole.stores[index] ?? []));
       const isAmple = (needsSample: boolean) =>
-        roomAfter({ cluster, needsSample }, nodes, 'tikv')?.state === 'ample';
+        roomAfter({ described, needsSample }, nodes, 'tikv')?.state === 'ample';
       assert.deepEqual([isAmple(false), isAmple(true)], [isMisleading, false]);
     });
 });
@@ -123,14 +123,14 @@ describe('an answer without the repair', () => {
   };
   for (const [name, changes] of Object.entries(rows))
     it(`has the losses of survive and the times of simulate with ${name}`, () => {
-      const cluster = described(filesOf({ ...usual, ...changes }));
-      const effects = toEnd(judgingEffects(cluster, 'en'));
+      const described = descriptionOf(filesOf({ ...usual, ...changes }));
+      const effects = toEnd(judgingEffects(described, 'en'));
       assert.deepEqual(
         effects && worstLosses(effects, 'en'),
-        worstLosses(toEnd(surviving(cluster, { language: 'en' })), 'en'),
+        worstLosses(toEnd(surviving(described, { language: 'en' })), 'en'),
       );
-      const timed = toEnd(timingCrash(cluster, 'zone=z1', 'likely'));
-      const whole = toEnd(simulating(cluster, { fail: 'zone=z1', seed: 1, language: 'en' }));
+      const timed = toEnd(timingCrash(described, 'zone=z1', 'likely'));
+      const whole = toEnd(simulating(described, { fail: 'zone=z1', seed: 1, language: 'en' }));
       assert.ok(timed.ok && whole.ok);
       const { sites: _, slowdown: __, ...times } = whole.result.client;
       assert.deepEqual(timed.result, times);

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { type InputFile, why } from '#core/index';
-import { described, file, resultOf, stores, written } from '../../commands/standings/imports';
+import { descriptionOf, file, resultOf, stores, written } from '../../commands/standings/imports';
 
 const healthy = { pd: 'Up,Up,Up', tidb: 'Up,Up', tikv: 'Up,Up,Up,Up' };
 const ports: Record<string, number> = {
@@ -93,7 +93,7 @@ describe('why, with a node that is not Up', () => {
   });
 
   it('counts a store that is N/A only if TiUP could not ask PD, or PD lists it', () => {
-    const count = (...files: InputFile[]) => described(written(...files)).stores.length;
+    const count = (...files: InputFile[]) => descriptionOf(written(...files)).stores.length;
     assert.equal(count(shown('N/A')), 3);
     assert.equal(count(shown('N/A'), listed('Up')), 4);
     assert.equal(count(display({ pd: 'Down,Down,Down', tikv: 'N/A,N/A,N/A,N/A' })), 4);

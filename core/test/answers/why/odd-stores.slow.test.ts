@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { change, check, type InputFile, simulate, size, why } from '#core/index';
 import { splitByKeysNote } from '#core/model/capacity/many-regions';
-import { described, file, inState, resultOf } from '../../commands/standings/imports';
+import { descriptionOf, file, inState, resultOf } from '../../commands/standings/imports';
 
 const hostsOf = (count: number) => Array.from({ length: count }, (_, at) => `{ host: 10.0.1.${at + 1} }`);
 
@@ -118,8 +118,8 @@ describe('the limit of keys in a Region', () => {
     it(`splits rows of ${rowBytes} B at ${splitsAt ?? 'the full size'}`, () => {
       const settings = 'coprocessor.region-split-size: 2GB, coprocessor.region-split-keys: 3000000';
       const tables = `tables: [{ name: t, rows: 2000000000, row: ${rowBytes} B, indexes: 0 }]`;
-      const cluster = described([topology(hostsOf(3), settings), plan(tables)]);
-      assert.equal(splitByKeysNote(cluster)?.args.bytes, splitsAt);
+      const described = descriptionOf([topology(hostsOf(3), settings), plan(tables)]);
+      assert.equal(splitByKeysNote(described)?.args.bytes, splitsAt);
     });
 });
 

@@ -1,7 +1,17 @@
 import { strict as assert } from 'node:assert';
 import { type InputFile, simulate, survive, why } from '#core/index';
 import { size } from '../../lazy-size/library';
-import { codesIn, described, display, edited, file, resultOf, stores, topology, written } from './imports';
+import {
+  codesIn,
+  descriptionOf,
+  display,
+  edited,
+  file,
+  resultOf,
+  stores,
+  topology,
+  written,
+} from './imports';
 
 describe('a node that a file shows as down', () => {
   const up = stores([{}, {}, {}], 'up.json');
@@ -36,7 +46,7 @@ describe('a node that a file shows as down', () => {
       for (const ordered of [files, files.toReversed()]) {
         const imported = written(...ordered);
         assert.deepEqual(
-          described(imported).nodes.flatMap(({ id, isDown }) => (isDown ? id : [])),
+          descriptionOf(imported).nodes.flatMap(({ id, isDown }) => (isDown ? id : [])),
           wanted,
         );
         const found = codesIn(imported).filter((code) => /^state\/(?:node-down|store-not-up)/.test(code));
@@ -74,7 +84,7 @@ describe('a node that a file shows as down', () => {
     const files = edited(written(display({ tikv: 'Down' })), (text) =>
       text.replace('# regionwise: state=Down', ''),
     );
-    assert.ok(described(files).nodes.every(({ isDown }) => !isDown));
+    assert.ok(descriptionOf(files).nodes.every(({ isDown }) => !isDown));
   });
 
   it('a store that cannot leave has a next step', () => {

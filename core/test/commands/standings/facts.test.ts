@@ -5,7 +5,7 @@ import { composeScreen } from '#core/present/screen';
 import { surviveSummary } from '#core/present/summaries/survive';
 import {
   codesIn,
-  described,
+  descriptionOf,
   display,
   edited,
   file,
@@ -84,7 +84,7 @@ describe('the standing of facts, in the files that an import has written', () =>
   ];
   for (const [what, files, wanted] of rows) {
     it(what, () => {
-      const { standings } = described(files());
+      const { standings } = descriptionOf(files());
       assert.deepEqual(standings, { ...standings, ...wanted });
     });
   }
@@ -112,7 +112,7 @@ describe('the standing of facts, in the files that an import has written', () =>
   });
 
   it('infers the location labels from the stores’ labels, and says so', () => {
-    assert.deepEqual(described(written(zoned)).levels, ['zone', 'host']);
+    assert.deepEqual(descriptionOf(written(zoned)).levels, ['zone', 'host']);
     const assumptions = resultOf(survive([zoned])).assumptions.join('\n');
     assert.match(assumptions, /location-labels are unknown.*zone, host/);
     assert.doesNotMatch(assumptions, /not among|settings of this file/);
@@ -126,7 +126,7 @@ describe('the standing of facts, in the files that an import has written', () =>
   ] as const)
     it(`takes ${copies} peers for each leader to mean that PD wants ${wanted}, and judges the copies that exist`, () => {
       const files = written(stores([1, 2, 3, 4, 5].map(() => ({ regions: 100 * copies, leaders: 100 }))));
-      assert.equal(described(files).view.config.replication.maxReplicas, wanted);
+      assert.equal(descriptionOf(files).view.config.replication.maxReplicas, wanted);
       const { outcome, overall } = resultOf(why(files));
       const losses = [resultOf(survive(files)), resultOf(simulate(files, { fail: `machine=${hosts[0]}` }))];
       const isShort = copies < wanted;
@@ -169,7 +169,7 @@ describe('two parts of PD’s settings', () => {
         [schedule, replication],
         [replication, schedule],
       ]) {
-        const { config } = described(files(parts)).view;
+        const { config } = descriptionOf(files(parts)).view;
         assert.deepEqual([config.replication.maxReplicas, config.schedule.maxStoreDownMs], [1, 7_200_000]);
         assert.ok(!codesIn(files(parts)).includes('state/wrong-dump'));
       }

@@ -82,7 +82,7 @@ export const written = (...files: InputFile[]): InputFile[] =>
     one.path.startsWith('state/') ? { ...one, state: true } : one,
   );
 
-export function described(files: readonly InputFile[]) {
+export function descriptionOf(files: readonly InputFile[]) {
   const { clusters, plans } = openWorkspace(files);
   assert.ok(clusters[0]);
   return describeCluster(clusters[0], plans.get(clusters[0]));

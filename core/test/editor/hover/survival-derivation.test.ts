@@ -38,9 +38,9 @@ describe('the derivation of an answer', () => {
   });
 
   it('shows the failure that the verdict is about', () => {
-    const cluster = describedBy(flat);
-    const result = toEnd(surviving(cluster, { language: 'en' }));
-    const { placement, example } = derivationOf(cluster, result, 'en');
+    const described = describedBy(flat);
+    const result = toEnd(surviving(described, { language: 'en' }));
+    const { placement, example } = derivationOf(described, result, 'en');
     assert.deepEqual(placement, [
       '3 replicas of a Region on 6 stores; a quorum is 2 of 3.',
       'There are no location labels: PD treats every store as its own failure domain, and each set of 3 stores is \

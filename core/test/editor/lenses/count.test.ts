@@ -1,14 +1,14 @@
 import { strict as assert } from 'node:assert';
 import { formatIn } from '#core/base/messages/message';
 import { countFigures } from '#core/editor/lenses/count';
-import { described } from '../../described';
+import { descriptionOf } from '../../described';
 import { filesOf } from '../../model/capacity/clusters';
 
 /** Returns the status and the title of a count. Each component has three machines with 10 cores and 1 TB. */
 function lensOf(component: 'pd' | 'tikv', plan: string, nodesInSection = 3): string {
-  const cluster = described(filesOf({ tikv: [1, 1, 1], isIsolated: true }, plan));
+  const described = descriptionOf(filesOf({ tikv: [1, 1, 1], isIsolated: true }, plan));
   const context = {
-    described: cluster,
+    described,
     language: 'en',
     format: formatIn('en'),
     today: undefined,

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { sizeLenses } from '#core/editor/lenses/size';
-import { described } from '../../described';
+import { descriptionOf } from '../../described';
 import { threeZones } from '../../three-zones';
 
 describe('the memory lens of a machine with 100 GiB and no workload', () => {
@@ -11,8 +11,8 @@ describe('the memory lens of a machine with 100 GiB and no workload', () => {
   ] as const;
   for (const [role, title, sentence] of rows)
     it(`shows the default share of ${role}`, () => {
-      const { cluster, plan } = described(threeZones('hardware: { default: { memory: 100 GiB } }', 1)).demand
-        .subject;
+      const { cluster, plan } = descriptionOf(threeZones('hardware: { default: { memory: 100 GiB } }', 1))
+        .demand.subject;
       const row = sizeLenses(cluster, plan, 'en').find(({ section }) => section.role === role);
       const figure = row?.figures.find(({ about }) => about === 'memory');
       assert.match(figure?.titles[0] ?? '', title);

@@ -43,8 +43,8 @@ function cheapestByEnumeration(wish: Wish): number | undefined {
     .find((candidate) => {
       const stores = JSON.stringify({ ...candidate, nodes: candidate.nodes.tikv });
       if (shortStores.has(stores)) return false;
-      const cluster = describeCandidate(wish, candidate);
-      const { shortfalls, tooFew } = judgeCapacity(placedFleetOf(cluster), cluster.demand, {
+      const described = describeCandidate(wish, candidate);
+      const { shortfalls, tooFew } = judgeCapacity(placedFleetOf(described), described.demand, {
         month: 12,
         end: 'mid',
       });

@@ -31,7 +31,7 @@ describe('the futures of design', () => {
     'data: { low: 2 TB, mid: 3 TB, high: 5 TB }, growth: { low: 20 %/year, mid: 40 %/year, high: 80 %/year }',
   ]) {
     it(`spread as the ranges of size do: ${workload}`, () => {
-      const { demand } = cheapest(`workload: { ${workload} }\n${catalogue}`).cluster;
+      const { demand } = cheapest(`workload: { ${workload} }\n${catalogue}`).described;
       const futures = futuresOf(demand, 128);
       for (const [at, work] of demand.works.entries()) {
         if (!['cpu', 'disk-space'].includes(work.resource)) continue;
@@ -50,7 +50,7 @@ describe('the futures of design', () => {
 
   it('exceed the design more often if the plan is less certain', () => {
     const [sure = 0, unsure = 0] = ['4 TB', '{ low: 2 TB, mid: 4 TB, high: 8 TB }'].map(
-      (data) => 1 - holdingShareOf(cheapest(`workload: { data: ${data} }\n${catalogue}`).cluster, 12),
+      (data) => 1 - holdingShareOf(cheapest(`workload: { data: ${data} }\n${catalogue}`).described, 12),
     );
     assert.ok(unsure > sure, `${sure} ${unsure}`);
   });

@@ -14,7 +14,7 @@ function guesses(plan: string) {
   const { clusters, plans } = openWorkspace(files);
   const [[own], [design]] = [clusters, result.designs];
   assert.ok(own && design);
-  return toEnd(guessesOf({ cluster: describeCluster(own, plans.get(own)), design }, 12, 'en')).map(
+  return toEnd(guessesOf({ described: describeCluster(own, plans.get(own)), design }, 12, 'en')).map(
     ({ guess }) => guess,
   );
 }

@@ -35,8 +35,8 @@ describe('the recommended design', () => {
   it('is enough in 80 % of the futures, unlike cheaper counts of TiKV and TiDB', () => {
     const { wish, cheapest, best } = searched(unsure + catalogue, true);
     assert.ok(
-      holdingShareOf(cheapest.cluster, 12, 'assumed') < 0.8 &&
-        holdingShareOf(best.cluster, 12, 'assumed') >= 0.8,
+      holdingShareOf(cheapest.described, 12, 'assumed') < 0.8 &&
+        holdingShareOf(best.described, 12, 'assumed') >= 0.8,
     );
     assert.ok(best.candidate);
     const { nodes } = best.candidate;
@@ -87,7 +87,7 @@ describe('the recommended design', () => {
       );
       const { tikv, tidb } = best.candidate?.nodes ?? {};
       assert.deepEqual([tikv?.count, tidb?.count], [stores, servers]);
-      assert.ok(holdingShareOf(best.cluster, 12, 'assumed') >= 0.8);
+      assert.ok(holdingShareOf(best.described, 12, 'assumed') >= 0.8);
     });
 
   it('gives TiDB the same servers for the same queries, whatever the data', () => {
@@ -140,7 +140,7 @@ describe('the recommended design', () => {
   it('stays within the budget, has no tick below 80 %, and names the budget that would be enough', () => {
     const enough = searched(unsure + catalogue, true).best.design.costPerMonth;
     const traded = searched(`${unsure}objectives: { budget: ${enough} USD/month }\n${catalogue}`).best;
-    assert.ok(holdingShareOf(traded.cluster, 12, 'assumed') >= 0.8);
+    assert.ok(holdingShareOf(traded.described, 12, 'assumed') >= 0.8);
     const plan = `${unsure}objectives: { budget: ${enough - 100} USD/month }\n${catalogue}`;
     const { result } = designed(plan, { onlyCheapest: false });
     const [best, cheapest] = shownDesigns(result);

@@ -71,7 +71,7 @@ describe('the shapes of a design', () => {
     it(`${about}, ${survive}, ${platform}: ${nodes}, at the cost that \`size\` gives`, () => {
       const found = cheapest(plan, survive, platform);
       assert.equal(found.nodes, nodes);
-      const sized = sizeCluster(found.cluster, { language: 'en' });
+      const sized = sizeCluster(found.described, { language: 'en' });
       for (const { component, count, byZone, costPerMonth } of found.design.nodes) {
         const need: Need | undefined = sized.needs.find((one) => one.component === component);
         assert.equal(need?.present, count, component);

@@ -12,7 +12,7 @@ import { runs } from '../../../../tools/mocha/runs';
 
 const gib = 2 ** 30;
 
-function described(text: string, plan: string): Description {
+function descriptionOf(text: string, plan: string): Description {
   const files = [
     { path: 'a.yaml', text },
     { path: 'a.plan.yaml', text: plan },
@@ -23,8 +23,8 @@ function described(text: string, plan: string): Description {
   return describeCluster(cluster, plans.get(cluster));
 }
 
-function budgetAt(cluster: Description, scope: string, month = 0): MemoryBudget {
-  const budget = memoryBudgetsOf(cluster, month).find((one) => one.scope === scope);
+function budgetAt(described: Description, scope: string, month = 0): MemoryBudget {
+  const budget = memoryBudgetsOf(described, month).find((one) => one.scope === scope);
   assert.ok(budget, scope);
   return budget;
 }
@@ -64,13 +64,13 @@ describe('the memory budget of a machine of 100 GiB', () => {
   for (const [servers, ...wanted] of rows) {
     it(`is ${wanted[2]} with ${servers.replaceAll('\n', ' ')}`, () => {
       const text = servers.includes('pd_servers') ? servers : `${servers}\npd_servers: [{ host: p }]`;
-      const cluster = described(text, 'version: v8.5.0\nhardware: { default: { memory: 100 GiB } }');
-      const budget = budgetAt(cluster, 'm');
+      const described = descriptionOf(text, 'version: v8.5.0\nhardware: { default: { memory: 100 GiB } }');
+      const budget = budgetAt(described, 'm');
       assert.deepEqual(
         [inGib(partOf(budget, 'block-cache')), inGib(budget.limitBytes), budget.status],
         wanted,
       );
-      const idle = idleMemoryBudgets(cluster.demand.subject.cluster).find(({ scope }) => scope === 'm');
+      const idle = idleMemoryBudgets(described.demand.subject.cluster).find(({ scope }) => scope === 'm');
       assert.equal(idle?.status, budget.status, 'without a workload');
     });
   }
@@ -95,7 +95,7 @@ spec:
     ];
   for (const [pod, plan, ...wanted] of rows) {
     it(`is ${wanted[2]} with ${pod} ${plan}`, () => {
-      const budget = budgetAt(described(v1(pod), plan || 'workload: { data: 1 GB }'), 'db-tikv-0');
+      const budget = budgetAt(descriptionOf(v1(pod), plan || 'workload: { data: 1 GB }'), 'db-tikv-0');
       assert.deepEqual(
         [inGib(budget.totalBytes), inGib(partOf(budget, 'block-cache')), budget.status],
         wanted,
@@ -112,20 +112,23 @@ tiproxy_servers: [{ host: x }]
 tikv_servers: [{ host: k1 }, { host: k2 }, { host: k3 }]`;
 
   it('shares connections evenly, also with a server whose memory is unknown', () => {
-    const cluster = described(text, 'workload: { connections: 200000 }\nhosts: { d1: { memory: 64 GiB } }');
-    const taken = ['d1', 'd2', 'x'].map((host) => inGib(partOf(budgetAt(cluster, host), 'connections')));
+    const described = descriptionOf(
+      text,
+      'workload: { connections: 200000 }\nhosts: { d1: { memory: 64 GiB } }',
+    );
+    const taken = ['d1', 'd2', 'x'].map((host) => inGib(partOf(budgetAt(described, host), 'connections')));
     assert.deepEqual(taken, [15, 15, 24.4]);
   });
 
   it('grows with the data', () => {
-    const cluster = described(text, 'workload: { data: 10 TB, growth: 100 %/year }');
-    const regions = (month: number) => partOf(budgetAt(cluster, 'p', month), 'regions');
+    const described = descriptionOf(text, 'workload: { data: 10 TB, growth: 100 %/year }');
+    const regions = (month: number) => partOf(budgetAt(described, 'p', month), 'regions');
     assert.equal(Math.round((100 * regions(12)) / regions(0)), 200);
   });
 
   it('takes a formula of the plan', () => {
     const plan = 'workload: { connections: 2048 }\nformulas: { connection_memory: 1 MiB }';
-    assert.equal(partOf(budgetAt(described(text, plan), 'd1'), 'connections'), gib);
+    assert.equal(partOf(budgetAt(descriptionOf(text, plan), 'd1'), 'connections'), gib);
   });
 });
 
@@ -154,8 +157,8 @@ hosts: { m2: { memory: 128 GiB, disk: 4 TB } }`,
   it('add up, cover each machine once, and agree with the judge', () => {
     fc.assert(
       fc.property(clusters, ({ text, plan }) => {
-        const cluster = described(text, plan);
-        const budgets = memoryBudgetsOf(cluster, 12);
+        const described = descriptionOf(text, plan);
+        const budgets = memoryBudgetsOf(described, 12);
         const merged = mergedBudgets(budgets);
         assert.equal(sum(merged.map(({ count }) => count)), new Set(text.match(/host: m\d/g)).size);
         for (const { neededBytes, parts } of merged) {
@@ -172,7 +175,7 @@ hosts: { m2: { memory: 128 GiB, disk: 4 TB } }`,
           assert.equal(status === 'failed', exceeds(neededBytes.mid - guessed));
           if (status !== 'failed') assert.equal(status, exceeds(limitBytes) || mayExceed ? 'warning' : 'ok');
         }
-        const usages = usagesAllUp(placedFleetOf(cluster), cluster.demand, { month: 12, end: 'mid' });
+        const usages = usagesAllUp(placedFleetOf(described), described.demand, { month: 12, end: 'mid' });
         for (const { component, use } of usages.filter(({ resource }) => resource === 'memory')) {
           const own = budgets.filter(({ components }) => components.includes(component));
           // A guess at the caches of connections adds no node, so the judge leaves it out.

@@ -22,7 +22,7 @@ import { size } from '../../lazy-size/command';
 
 const measured = 'formulas: { compression_ratio: 0.5, space_amplification: 1.2 }';
 
-function described(topology: string, plan: string) {
+function descriptionOf(topology: string, plan: string) {
   const analysis = analyse(
     [
       { path: 'a.yaml', text: topology },
@@ -37,7 +37,7 @@ function described(topology: string, plan: string) {
 
 /** The status, the size and the parts in GB. */
 function budgetOf(scope: string, topology: string, plan: string, month = 0): string {
-  const budget = spaceBudgetsOf(described(topology, plan), month).find((one) => one.scope === scope);
+  const budget = spaceBudgetsOf(descriptionOf(topology, plan), month).find((one) => one.scope === scope);
   assert.ok(budget, scope);
   const gb = (bytes: number) => Math.round(bytes / 1e9);
   const parts = budget.parts.map(({ name, bytes }) => `${name} ${gb(bytes.mid)}`);
@@ -152,7 +152,7 @@ describe('the space budget of a store', () => {
   });
 
   it('has two files of Raft Engine, however little data there is', () => {
-    const { sheet } = described(zones(1), 'workload: { data: 1 MB }').demand;
+    const { sheet } = descriptionOf(zones(1), 'workload: { data: 1 MB }').demand;
     assert.equal(sheet.value('raft_log')?.mid, 256 * 2 ** 20);
   });
 
@@ -179,7 +179,7 @@ describe('the space budget of a store', () => {
             ),
           ),
         );
-        const cluster = described(
+        const described = descriptionOf(
           exampleTopology({
             levels: hasRacks ? 'zone, rack' : 'zone',
             pdConfig: [isolation],
@@ -189,7 +189,7 @@ describe('the space budget of a store', () => {
           `workload: { data: ${gigabytes} GB, growth: 40 %/year, qps: 20k, qpsGrowth: 200 %/year }\nobjectives: { survive: ${survive} }
 hardware: { default: { disk: 1 TB } }\nhosts: { 10.1.0.1: { disk: ${ownDisk} } }`,
         );
-        const budgets = spaceBudgetsOf(cluster, month).filter(({ components }) =>
+        const budgets = spaceBudgetsOf(described, month).filter(({ components }) =>
           components.includes('tikv'),
         );
         assert.equal(budgets.length, tikv.length);
@@ -197,7 +197,10 @@ hardware: { default: { disk: 1 TB } }\nhosts: { 10.1.0.1: { disk: ${ownDisk} } }
           assert.equal(sum(parts.map(({ bytes }) => bytes.mid)), neededBytes.mid);
           assert.equal(status, neededBytes.mid > (totalBytes ?? 0) ? 'failed' : 'ok');
         }
-        const { shortfalls } = judgeCapacity(placedFleetOf(cluster), cluster.demand, { month, end: 'mid' });
+        const { shortfalls } = judgeCapacity(placedFleetOf(described), described.demand, {
+          month,
+          end: 'mid',
+        });
         assert.equal(
           budgets.some(({ status }) => status === 'failed'),
           shortfalls.some(({ resource }) => resource === 'disk-space'),

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { placedFleetOf } from '#core/model/capacity/assumed-domains';
 import { displacesVoters } from '#core/model/capacity/losses/displaced-voters';
-import { described } from '../../described';
+import { descriptionOf } from '../../described';
 import { filesOf } from './clusters';
 
 describe('learners in the zones of voters', () => {
@@ -32,7 +32,7 @@ describe('learners in the zones of voters', () => {
         { count: voters },
         { id: 'more', role: 'learner', count, label_constraints: [{ key: 'zone', op: 'in', values }] },
       ];
-      const cluster = described(filesOf({ tikv, rules }, 'objectives: { survive: zone }'));
-      assert.equal(displacesVoters(placedFleetOf(cluster)), displaces);
+      const described = descriptionOf(filesOf({ tikv, rules }, 'objectives: { survive: zone }'));
+      assert.equal(displacesVoters(placedFleetOf(described)), displaces);
     });
 });

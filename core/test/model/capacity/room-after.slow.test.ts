@@ -40,10 +40,10 @@ ${stores.join('')}`;
   return describeCluster(cluster, plans.get(cluster));
 }
 
-function roomWithout(cluster: Description, lost: readonly number[]) {
+function roomWithout(described: Description, lost: readonly number[]) {
   return roomAfter(
-    survivalModels(cluster).main,
-    new Set(lost.flatMap((place) => cluster.stores[place]?.node ?? [])),
+    survivalModels(described).main,
+    new Set(lost.flatMap((place) => described.stores[place]?.node ?? [])),
     'tikv',
   )?.state;
 }
@@ -77,11 +77,11 @@ describe('the room for a repair', () => {
   ] as const)
     it(`agrees with PD’s checkers near the limit of unequal disks, at ${usedGb} GB a store`, () => {
       const largeDisks = [0, 1, 2, 3, 4].map((zone) => `10.0.${zone}.0: { disk: 2 TB }`);
-      const cluster = clusterOf([2, 2, 2, 2, 2], usedGb / 10, false, 3, `{ ${largeDisks.join(', ')} }`);
-      const { lacking, world } = new Refill(cluster).after([0, 1], new Set([0]));
-      const room = roomWithout(cluster, [0, 1]);
+      const described = clusterOf([2, 2, 2, 2, 2], usedGb / 10, false, 3, `{ ${largeDisks.join(', ')} }`);
+      const { lacking, world } = new Refill(described).after([0, 1], new Set([0]));
+      const room = roomWithout(described, [0, 1]);
       assert.deepEqual([room !== 'short', lacking.length === 0], [fits, fits]);
-      assert.ok(room !== 'ample' || cluster.stores.every((_, place) => place < 2 || !world.isFull(place)));
+      assert.ok(room !== 'ample' || described.stores.every((_, place) => place < 2 || !world.isFull(place)));
     });
 
   it('is found by PD’s checkers wherever the formulas call it ample', () => {
@@ -94,12 +94,13 @@ describe('the room for a repair', () => {
         fc.constantFrom(2, 3),
         fc.constantFrom<readonly number[]>([0], [0, 1], [0, 3]),
         (sizes, full, isolated, replicas, lost) => {
-          const cluster = clusterOf(sizes, full, isolated, replicas);
-          if (cluster.stores.length <= Math.max(...lost) || roomWithout(cluster, lost) !== 'ample') return;
+          const described = clusterOf(sizes, full, isolated, replicas);
+          if (described.stores.length <= Math.max(...lost) || roomWithout(described, lost) !== 'ample')
+            return;
           ample++;
-          const { lacking, world } = new Refill(cluster).after(lost, new Set([0]));
-          const before = new Refill(cluster).after([], new Set([0])).world;
-          const isFilled = cluster.stores.some(
+          const { lacking, world } = new Refill(described).after(lost, new Set([0]));
+          const before = new Refill(described).after([], new Set([0])).world;
+          const isFilled = described.stores.some(
             (_, place) => !lost.includes(place) && world.isFull(place) && !before.isFull(place),
           );
           assert.ok(!isFilled, `a disk fills, and ${lacking.length} Regions lack a replica`);

@@ -4,7 +4,7 @@ import { coarsenedFleet } from '#core/model/capacity/coarsen';
 import { durationInputs } from '#core/model/capacity/durations';
 import { judgedUsages } from '#core/model/capacity/judge';
 import { highestUseOf, type JudgedComponent } from '#core/model/capacity/limit/deciding';
-import { described } from '../../described';
+import { descriptionOf } from '../../described';
 import { filesOf } from './clusters';
 
 describe('the share of one store', () => {
@@ -13,10 +13,10 @@ describe('the share of one store', () => {
     [2, 3 / 6, 1 / 6],
   ] as const)
     it(`is 3 replicas and 1 leader over ${3 * perZone} stores, for the duration of a backup`, () => {
-      const cluster = described(
+      const described = descriptionOf(
         filesOf({ tikv: [perZone, perZone, perZone] }, 'workload: { data: 100 GB, growth: 50 %/year }'),
       );
-      const inputs = new Map(durationInputs(cluster, cluster.demand, 12));
+      const inputs = new Map(durationInputs(described, described.demand, 12));
       assert.deepEqual(
         ['fullest_store_share', 'leading_store_share', 'snapshot_growth'].map((name) =>
           inputs.get(name)?.value.mid.toFixed(2),
@@ -26,8 +26,8 @@ describe('the share of one store', () => {
     });
 
   it('is that of three stores if the topology has none yet', () => {
-    const cluster = described(filesOf({ tikv: [0, 0, 0] }, 'workload: { data: 100 GB }'));
-    const [, ...shares] = durationInputs(cluster, cluster.demand, 0);
+    const described = descriptionOf(filesOf({ tikv: [0, 0, 0] }, 'workload: { data: 100 GB }'));
+    const [, ...shares] = durationInputs(described, described.demand, 0);
     assert.deepEqual(
       shares.map(([, { value }]) => value.mid),
       [3 / 3, 1 / 3],
@@ -44,7 +44,7 @@ describe('the share of one store', () => {
         ...file,
         text: file.text.replace('host, disk]', 'host]'),
       }));
-      const fleet = placedFleetOf(described(files));
+      const fleet = placedFleetOf(descriptionOf(files));
       assert.equal(
         coarsenedFleet(fleet).groups.some(({ location }) => location.has('rack')),
         matters,
@@ -60,9 +60,9 @@ describe('the highest use of a disk that is 50 % full on average, and has a limi
   ] as const;
   for (const [isAfterFailure, inPlace, expected] of rows)
     it(`is ${expected} ${isAfterFailure ? 'after' : 'without'} a failure, if a repair in place needs ${inPlace}`, () => {
-      const cluster = described(filesOf({ tikv: [2, 2, 2] }, 'workload: { data: 1 TB }'));
+      const described = descriptionOf(filesOf({ tikv: [2, 2, 2] }, 'workload: { data: 1 TB }'));
       const today = { month: 0, end: 'mid' } as const;
-      const found = judgedUsages(placedFleetOf(cluster), cluster.demand, today).find(
+      const found = judgedUsages(placedFleetOf(described), described.demand, today).find(
         ({ resource, failure }) => resource === 'disk-space' && (failure !== undefined) === isAfterFailure,
       );
       assert.ok(found);
@@ -71,6 +71,6 @@ describe('the highest use of a disk that is 50 % full on average, and has a limi
         component: 'tikv',
         usages: (_demand, _outlook, way) => [{ ...usage, scalable: way === 'in-place' ? inPlace : 0.5 }],
       };
-      assert.equal(highestUseOf(judged, usage, cluster.demand, today).use, expected);
+      assert.equal(highestUseOf(judged, usage, described.demand, today).use, expected);
     });
 });

@@ -28,10 +28,10 @@ describe('the bound that skips loads far from their limits', () => {
       fc.property(shapes, workloads, (shape, workload) => {
         const plan = `workload: ${JSON.stringify({ ...workload, growth: '50 %/year' })}`;
         const opened = resultOf(openCluster(filesOf(shape, plan), { language: 'en' }));
-        const cluster = describeCluster(opened.cluster, opened.plan);
-        const fleet = placedFleetOf(cluster);
+        const described = describeCluster(opened.cluster, opened.plan);
+        const fleet = placedFleetOf(described);
         const situation = situationAllUp(fleet);
-        const loads = loadsOf(cluster.demand.works, fleet.groups, { month: 12, end: 'mid' });
+        const loads = loadsOf(described.demand.works, fleet.groups, { month: 12, end: 'mid' });
         const usages = usagesOf(situation, loads);
         assert.ok(usages.length > 0);
         // Each limit is moved next to its use, where a bound that is too low would show.

@@ -43,12 +43,14 @@ const tolerance = 0.08;
 describe('the places of the Regions, beside a sample', () => {
   for (const [title, sited] of rows)
     it(`agree for ${title}`, () => {
-      const cluster = sitedCluster(sited);
-      const { regions, leaders, facts, sites } = cluster.network;
+      const described = sitedCluster(sited);
+      const { regions, leaders, facts, sites } = described.network;
       const classes = [{ rules: facts.rules, count: regionCount, share: 1 }];
-      const [sample] = toEnd(samplingOf(cluster.view.config, emptyStores(cluster, cluster.stores), classes));
+      const [sample] = toEnd(
+        samplingOf(described.view.config, emptyStores(described, described.stores), classes),
+      );
       assert.ok(sample);
-      const names = cluster.stores.map(({ node }) => sites.of(node)[0]?.name ?? '');
+      const names = described.stores.map(({ node }) => sites.of(node)[0]?.name ?? '');
       // Each difference is the model's share minus the sample's.
       const [ofSets, ofLeaders] = [new Map<string, number>(), new Map<string, number>()];
       const add = (to: Map<string, number>, key: string, share: number) =>

@@ -17,11 +17,11 @@ describe('the weights of the sampled Regions after three stores are lost', () =>
   ] as const;
   for (const [what, stores, outage, percentByReplicasLeft] of rows)
     it(what, () => {
-      const cluster = describedBy(zoned(stores, 1));
-      const pd = new Pd(cluster, toEnd(layingOut(cluster, 40)), 1);
+      const described = describedBy(zoned(stores, 1));
+      const pd = new Pd(described, toEnd(layingOut(described, 40)), 1);
       const { world } = pd;
       const expected = () => ({ ...outage, degraded: 1 - outage.unavailable, intact: 0 });
-      const reweighting = new Reweighting(cluster, pd, new Ledger(world), expected);
+      const reweighting = new Reweighting(described, pd, new Ledger(world), expected);
       for (const storeIndex of [0, 1, 2]) world.setUp(storeIndex, false);
       reweighting.adjustWeights((storeId) => !world.isUp(storeId));
       const weights = [0, 1, 2].map((left) =>

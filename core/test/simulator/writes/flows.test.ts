@@ -109,7 +109,7 @@ describe('garbage', () => {
     });
 
   it('adds its share to all pieces, unless that changes by less than 0.01 %', () => {
-    const cluster = describedBy(zoned(3, 1));
+    const described = describedBy(zoned(3, 1));
     const part = {
       table: 't',
       isRows: true,
@@ -121,8 +121,8 @@ describe('garbage', () => {
       bytes: 1e6,
       regions: 1,
     };
-    const world = new World(cluster, toEnd(layingOut(cluster, 1)));
-    const pieces = new Pieces(world, [part], cluster.view.config.regionLimits, {
+    const world = new World(described, toEnd(layingOut(described, 1)));
+    const pieces = new Pieces(world, [part], described.view.config.regionLimits, {
       diskPerByte: 1,
       copyBytes: 1e6,
     });

@@ -38,14 +38,14 @@ describe('a load of 1200 B/s', () => {
   ];
   for (const [what, table, ranges, rates, microsecondsPerByte] of rows)
     it(what, () => {
-      const cluster = describedWithPlan(zoned(3, 1), plan);
-      const world = new World(cluster, toEnd(layingOut(cluster, 1)));
-      const pieces = new Pieces(world, parts, cluster.view.config.regionLimits, {
+      const described = describedWithPlan(zoned(3, 1), plan);
+      const world = new World(described, toEnd(layingOut(described, 1)));
+      const pieces = new Pieces(world, parts, described.view.config.regionLimits, {
         diskPerByte: 1,
         copyBytes: 1,
       });
       for (const [index, range] of pieces.ranges.entries()) Object.assign(range, ranges[index]);
-      const streams = loadStreams({ table, bytesPerSecond: 1200, toMs: 1000 }, pieces, new Costs(cluster));
+      const streams = loadStreams({ table, bytesPerSecond: 1200, toMs: 1000 }, pieces, new Costs(described));
       assert.deepEqual(
         streams.flatMap(({ offered, targets }) => targets.map(({ share }) => offered * share)),
         rates,

@@ -19,17 +19,17 @@ import type { ChosenFailure, DownPart } from '../../report/links';
  * TiFlash's S3 bucket. The last two have their own path as their id. A part that the cluster does not have gets no ids.
  */
 export function downParts(cluster: Cluster, plan: Plan | undefined, run: Run): DownPart[] {
-  const description = describeCluster(cluster, plan);
+  const described = describeCluster(cluster, plan);
   return failedParts(run).map((path) => {
-    const parts = linksIn(description, path);
+    const parts = linksIn(described, path);
     const [link] = parts.ok ? parts.result.links : [];
     if (link) return { path, name: linkTitle(link.between), ids: [linkPath(link)], link: linkName(link) };
-    const domains = resolveFailure(description, path);
+    const domains = resolveFailure(described, path);
     if (domains.ok && domains.result.some(isBucket)) return { path, name: partName(path), ids: [bucketPath] };
     const nodes = domains.ok ? domains.result.flatMap((domain) => domain.nodes) : [];
     // Name the level, as in `zone z1`, only for a part that spans several machines.
     const withLevel = new Set(nodes.map(({ machine }) => machine)).size > 1;
-    const name = partName(path, { withLevel, among: description.nodes });
+    const name = partName(path, { withLevel, among: described.nodes });
     return { path, name, ids: nodes.map(({ id }) => id) };
   });
 }

@@ -110,23 +110,23 @@ function* simulateScenario(
 }
 
 /** Returns the script for a failure or an operation, or the reason why it cannot run. */
-export function scriptOf(description: Description, plan: Plan | undefined, run: Run): Result<Script> {
+export function scriptOf(described: Description, plan: Plan | undefined, run: Run): Result<Script> {
   const { operation, how: kindName = 'crash', seed = 1, ...rest } = run;
   const missingPlanKey =
     operation === 'growth'
       ? missingKeyForWrites(plan, 'growth')
       : run.writes && missingKeyForWrites(plan, 'load');
   if (missingPlanKey) return { ok: false, problem: message(messages.needsKey, { key: missingPlanKey }) };
-  if (operation === 'growth' || operation === 'write') return writesScript(description, run);
+  if (operation === 'growth' || operation === 'write') return writesScript(described, run);
   if (operation === 'restart' || operation === 'scaleIn')
-    return operationScript(description, { ...rest, operation, seed });
+    return operationScript(described, { ...rest, operation, seed });
   const how = failureWords.find((known) => known === kindName);
   if (how === undefined)
     return {
       ok: false,
       problem: message(messages.unknownHow, { how: kindName, known: failureWords.join(', ') }),
     };
-  return failureScript(description, { ...rest, fail: [run.fail ?? []].flat().join(','), how, seed });
+  return failureScript(described, { ...rest, fail: [run.fail ?? []].flat().join(','), how, seed });
 }
 
 function toAnswer(simulated: Result<SimulateResult>, language: Language): FailureAnswer {
@@ -148,12 +148,12 @@ export function matchesIdOrName(cluster: Cluster, clusterIdOrName: string | unde
  * Returns the script for a year of growth or a bulk load. It builds the text of a scenario file and parses it, so
  * that errors have the same wording as for a user's own file.
  */
-function writesScript(description: Description, run: Run): Result<Script> {
+function writesScript(described: Description, run: Run): Result<Script> {
   const { operation, table, rate = bulkLoad.rate, duration = bulkLoad.duration, seed = 1 } = run;
   const lines = operation === 'growth' ? growthLines : bulkLoadLines({ table, rate, duration });
   const { read } = analyseFile('run.scenario.yaml', ['topology: topology.yaml', ...lines, ''].join('\n'));
   const compiled =
-    read.scenario && scenarioScript(read.scenario, description, { targets: new Map(), lineOf: () => 0 });
+    read.scenario && scenarioScript(read.scenario, described, { targets: new Map(), lineOf: () => 0 });
   const error = [...read.findings, ...(compiled?.findings ?? [])].find(
     ({ severity }) => severity === 'error',
   );

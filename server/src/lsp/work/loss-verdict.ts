@@ -26,13 +26,13 @@ export function* lossVerdict(
     if (cluster.fragment || !matchesIdOrName(cluster, params.cluster) || unanswerable(cluster, analysis))
       continue;
     const plan = analysis.plans.get(cluster);
-    const description = describeCluster(cluster, plan);
-    const script = hasLinks ? scriptOf(description, plan, params) : undefined;
-    const domains = hasLinks ? undefined : resolveFailure(description, failedParts(params).join(','));
+    const described = describeCluster(cluster, plan);
+    const script = hasLinks ? scriptOf(described, plan, params) : undefined;
+    const domains = hasLinks ? undefined : resolveFailure(described, failedParts(params).join(','));
     const unrenderedOutcome = script?.ok
       ? quickCutOutcome(script.result)
       : domains?.ok
-        ? lossOutcome(description, domains.result)
+        ? lossOutcome(described, domains.result)
         : undefined;
     if (unrenderedOutcome === undefined && script?.ok) return yield* simulatedVerdict(analysis, params);
     if (unrenderedOutcome === undefined) continue;

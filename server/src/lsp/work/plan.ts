@@ -80,16 +80,16 @@ export function* plan(
       markdown: summaryMarkdown(summary, language, 'hover'),
     };
   }
-  const description = describeCluster(cluster, clusterPlan);
+  const described = describeCluster(cluster, clusterPlan);
   // An expected amount proves no failure. `objectiveVerdict` warns of what only that amount shows.
-  const stated = provenOf(description);
+  const stated = provenOf(described);
   const [judgement] = yield* judgementCache.getOrCompute(
     answerCacheKey(cluster, clusterPlan, { question }),
     () => judgingObjectives(stated, 0, { only: [question] }),
   );
   if (judgement === undefined) return undefined;
   const verdict = objectiveVerdict(
-    description,
+    described,
     judgement,
     yield* survivalCache.getOrCompute(answerCacheKey(cluster, clusterPlan, { language }), () =>
       survivalOutcome(stated, language),

@@ -33,9 +33,9 @@ export function* takeDowns(
   if (fail.some(isLink)) return new Map();
   const plan = analysis.plans.get(cluster);
   return yield* takeDownCache.getOrCompute(answerCacheKey(cluster, plan, { language, fail }), () => {
-    const description = describeCluster(cluster, plan);
-    const resolvedFailures = fail.map((failurePath) => resolveFailure(description, failurePath));
+    const described = describeCluster(cluster, plan);
+    const resolvedFailures = fail.map((failurePath) => resolveFailure(described, failurePath));
     const downDomains = resolvedFailures.flatMap((domains) => (domains.ok ? domains.result : []));
-    return judgingTakeDowns(description, downDomains, language);
+    return judgingTakeDowns(described, downDomains, language);
   });
 }

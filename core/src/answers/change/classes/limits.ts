@@ -71,7 +71,11 @@ function isFarSetting(runbook: Runbook, change: SettingChange): boolean {
   if (!movesFar(catalogueEntry, change, version, machine)) return false;
   if (takesConnections(role) && connectionKeys[role].some((limitKey) => limitKey === key))
     return runbook.sides.wanted.plan?.workload.connections === undefined;
-  return !(role === 'tikv' && key === 'storage.reserve-space' && knowsFill({ cluster: runbook.sides.end() }));
+  return !(
+    role === 'tikv' &&
+    key === 'storage.reserve-space' &&
+    knowsFill({ described: runbook.sides.end() })
+  );
 }
 
 /** Returns the names of an instance's limits that fall tenfold. */

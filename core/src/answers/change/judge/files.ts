@@ -47,8 +47,8 @@ export function findingsBeside(gone: readonly Instance[], cluster: Cluster, find
 }
 
 /** Returns the topology or the manifests of a state as the text of a file. */
-export function storedText({ cluster, topology, objects }: ClusterState): string {
-  return cluster.isKubernetes
+export function storedText({ described, topology, objects }: ClusterState): string {
+  return described.isKubernetes
     ? [...objects.values()].map((object) => JSON.stringify(object)).join('\n---\n')
     : topologyText(topology);
 }
@@ -58,10 +58,10 @@ export function storedText({ cluster, topology, objects }: ClusterState): string
  * before or after the change. `nodesOf` returns the ids of the state's nodes, except nodes that are leaving.
  */
 export function filesJudge({ sides, start, difference }: Runbook, { read, findings }: Checker) {
-  const { isKubernetes } = start.cluster;
+  const { isKubernetes } = start.described;
   const analysisCache = new Map<string, { cluster: () => Cluster | undefined; flaws: () => Flaw[] }>();
   const analysisOf = (state: ClusterState) => {
-    const [text, version] = [storedText(state), state.cluster.version];
+    const [text, version] = [storedText(state), state.described.version];
     return cached(analysisCache, version + text, () => {
       const cluster = once(() => read(text, version));
       return { cluster, flaws: once(() => flawsIn(cluster())) };

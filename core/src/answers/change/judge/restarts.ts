@@ -34,11 +34,11 @@ function placedVoters({ rules, view, stores, isKubernetes }: Description, ids: R
 /** Returns true if a cluster that consists of `nodes` keeps serving while one node of the role restarts. */
 export function sparesOne(
   role: ServingRole,
-  cluster: Description,
-  nodes: readonly Node[] = cluster.nodes,
+  described: Description,
+  nodes: readonly Node[] = described.nodes,
 ): boolean {
   const ids = new Set(nodes.flatMap((node) => (node.role === role ? node.id : [])));
-  return (role === 'tikv' ? placedVoters(cluster, ids) : ids.size) >= fewestToSpareOne[role];
+  return (role === 'tikv' ? placedVoters(described, ids) : ids.size) >= fewestToSpareOne[role];
 }
 
 /**
@@ -47,7 +47,7 @@ export function sparesOne(
  */
 export function untimelyRestarts({ steps, states, start, sides }: Runbook, fromIndex: number): ServingRole[] {
   return (['tidb', 'pd', 'tikv'] as const).filter((role) => {
-    const present = new Set(sides.today.description.nodes);
+    const present = new Set(sides.today.described.nodes);
     const stopsService = steps.some(({ operations = [] }, index) =>
       operations.some(({ what, nodes, joins, leaves }) => {
         for (const node of joins) present.add(node);
@@ -56,12 +56,10 @@ export function untimelyRestarts({ steps, states, start, sides }: Runbook, fromI
           index >= fromIndex &&
           what === 'restart' &&
           nodes.some((node) => node.role === role) &&
-          !sparesOne(role, (states[index - 1] ?? start).cluster, [...present])
+          !sparesOne(role, (states[index - 1] ?? start).described, [...present])
         );
       }),
     );
-    return (
-      stopsService && [sides.today, sides.wanted].some(({ description }) => sparesOne(role, description))
-    );
+    return stopsService && [sides.today, sides.wanted].some(({ described }) => sparesOne(role, described));
   });
 }

@@ -27,7 +27,7 @@ export const stateJudge = rememberedPair((runbook: Runbook, checker: Checker): S
     // that.
     return [
       ...files.flawsOf(state).filter(({ key }) => survivalFlaws.length === 0 || !key.startsWith('pd/')),
-      ...labelFlaws(runbook.sides, state.cluster, servingIds),
+      ...labelFlaws(runbook.sides, state.described, servingIds),
       ...survivalFlaws,
     ];
   };
@@ -42,14 +42,15 @@ const missingLabel = tr(
  * after the change. `check` cannot find this flaw, because pd-ctl changes PD's labels without changing the files. Pods
  * are skipped, because they get their labels from their Kubernetes Nodes.
  */
-function labelFlaws({ today, wanted }: Sides, cluster: Description, servingIds: ReadonlySet<string>): Flaw[] {
-  const [first] = cluster.isKubernetes
+function labelFlaws(
+  { today, wanted }: Sides,
+  described: Description,
+  servingIds: ReadonlySet<string>,
+): Flaw[] {
+  const [first] = described.isKubernetes
     ? []
-    : missingLabelsIn(cluster).filter(({ store }) => servingIds.has(store));
-  if (
-    first === undefined ||
-    [today, wanted].some(({ description }) => missingLabelsIn(description).length > 0)
-  )
+    : missingLabelsIn(described).filter(({ store }) => servingIds.has(store));
+  if (first === undefined || [today, wanted].some((side) => missingLabelsIn(side.described).length > 0))
     return [];
   return [{ key: 'labels/missing-level', harm: 'warning', why: message(missingLabel, first) }];
 }

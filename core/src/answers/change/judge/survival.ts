@@ -28,39 +28,39 @@ const whyOnly = tr('{why}');
  */
 export function survivalJudge(runbook: Runbook): (state: ClusterState, ids: ReadonlySet<string>) => Flaw[] {
   const { sides } = runbook;
-  const startAndEnd = () => [sides.today.description, sides.end()];
+  const startAndEnd = () => [sides.today.described, sides.end()];
   const endInputs = once(() => startAndEnd().map(survivalInputsOf));
-  const survivalAt = (cluster: Description, level: string) => {
-    const question = safetyQuestion(cluster, { require: level });
-    return question.ok ? toEnd(answeringSafety(cluster, question.result)) : undefined;
+  const survivalAt = (described: Description, level: string) => {
+    const question = safetyQuestion(described, { require: level });
+    return question.ok ? toEnd(answeringSafety(described, question.result)) : undefined;
   };
   const levels = [
     ...new Set(
-      judgedLevels(sides.wanted.description).map(({ level, isMachine }) => (isMachine ? 'host' : level)),
+      judgedLevels(sides.wanted.described).map(({ level, isMachine }) => (isMachine ? 'host' : level)),
     ),
   ].map((level) => ({
     level,
     isSurvivedAtEnds: once(() => startAndEnd().every((end) => survivalAt(end, level)?.answer === 'safe')),
   }));
-  const flawsIn = (cluster: Description) =>
+  const flawsIn = (described: Description) =>
     levels.flatMap(({ level, isSurvivedAtEnds }): Flaw[] => {
-      const result = survivalAt(cluster, level);
+      const result = survivalAt(described, level);
       if (result === undefined || result.answer === 'safe' || !isSurvivedAtEnds()) return [];
       const why = message(whyOnly, { why: result.sentence });
       return [{ key: `survive ${level}`, harm: 'objective', why }];
     });
   const flawsCache = new Map<string, Flaw[]>();
   return (state, ids) => {
-    const cluster = describeState(runbook, state, ids);
-    const { pdAndRules, servers } = survivalInputsOf(cluster);
+    const described = describeState(runbook, state, ids);
+    const { pdAndRules, servers } = survivalInputsOf(described);
     // Skip a state that is at least as safe as one end of the change. Such a state has the same PD members and
     // placement rules as that end, and all of its TiDB and TiKV servers. Any extra servers must do no harm.
     const containedEnds = endInputs().filter(
       (end) => end.pdAndRules === pdAndRules && end.servers.every((one) => servers.includes(one)),
     );
-    if (containedEnds.some((end) => end.servers.length === servers.length || keepsCopiesApart(cluster)))
+    if (containedEnds.some((end) => end.servers.length === servers.length || keepsCopiesApart(described)))
       return [];
-    return cached(flawsCache, `${pdAndRules} ${servers}`, () => flawsIn(cluster));
+    return cached(flawsCache, `${pdAndRules} ${servers}`, () => flawsIn(described));
   };
 }
 
@@ -68,12 +68,12 @@ export function survivalJudge(runbook: Runbook): (state: ClusterState, ids: Read
  * Returns true if PD keeps copies apart: each TiKV has its own machine, PD knows the plan's levels, and each rule has
  * location labels. Extra stores then cannot make the cluster less safe.
  */
-function keepsCopiesApart(cluster: Description): boolean {
-  const machines = cluster.nodes.flatMap(({ role, machine }) => (role === 'tikv' ? machine : []));
+function keepsCopiesApart(described: Description): boolean {
+  const machines = described.nodes.flatMap(({ role, machine }) => (role === 'tikv' ? machine : []));
   return (
     new Set(machines).size === machines.length &&
-    plannedLevels(cluster.nodes, cluster.levels).length === 0 &&
-    survivalClasses(cluster).every(({ rules }) =>
+    plannedLevels(described.nodes, described.levels).length === 0 &&
+    survivalClasses(described).every(({ rules }) =>
       rules.every(({ locationLabels }) => locationLabels.length > 0),
     )
   );
@@ -83,12 +83,12 @@ function keepsCopiesApart(cluster: Description): boolean {
  * Returns the inputs of the `survive` command as comparable text. `pdAndRules` has PD's members and the placement rules.
  * `servers` has the TiDB servers, and the TiKV stores with their labels.
  */
-function survivalInputsOf(cluster: Description): {
+function survivalInputsOf(described: Description): {
   readonly pdAndRules: string;
   readonly servers: readonly string[];
 } {
-  const idsOf = (role: string) => cluster.nodes.flatMap((node) => (node.role === role ? node.id : []));
-  const rules = survivalClasses(cluster).map((one) =>
+  const idsOf = (role: string) => described.nodes.flatMap((node) => (node.role === role ? node.id : []));
+  const rules = survivalClasses(described).map((one) =>
     JSON.stringify(one.rules, [
       'role',
       'count',
@@ -100,7 +100,7 @@ function survivalInputsOf(cluster: Description): {
       'isolationLevel',
     ]),
   );
-  const stores = cluster.stores
+  const stores = described.stores
     .filter(({ node }) => node.role === 'tikv')
     .map(({ node, store }) => `${node.id} ${store.labels.map(({ key, value }) => `${key}=${value}`).sort()}`);
   return { pdAndRules: `${idsOf('pd').sort()} ${rules.sort()}`, servers: [...idsOf('tidb'), ...stores] };
@@ -112,18 +112,18 @@ function survivalInputsOf(cluster: Description): {
  */
 function describeState(runbook: Runbook, state: ClusterState, ids: ReadonlySet<string>): Description {
   const { sides, start, difference } = runbook;
-  const { cluster, dead, sql } = state;
-  const wanted = sides.wanted.description;
+  const { described, dead, sql } = state;
+  const wanted = sides.wanted.described;
   // Relabelling may rename locations. Once it has begun, take the nodes from the wanted cluster, so that all use the
   // same names.
   const isRelabelled = difference.relabelled.some(({ id }) => labelsIn(state, id) !== labelsIn(start, id));
   const relabelledNodes = new Map(isRelabelled ? wanted.nodes.map((node) => [node.id, node]) : []);
   const nodes = new Map(
-    cluster.nodes
+    described.nodes
       .filter(({ id }) => ids.has(id))
       .map((node) => [node.id, { ...(relabelledNodes.get(node.id) ?? node), isDown: dead.has(node.id) }]),
   );
-  const stores = cluster.stores.flatMap((one) => {
+  const stores = described.stores.flatMap((one) => {
     const node = nodes.get(one.node.id);
     return node === undefined ? [] : [{ ...one, node }];
   });
@@ -133,21 +133,21 @@ function describeState(runbook: Runbook, state: ClusterState, ids: ReadonlySet<s
     ([name]) => sql.get(name) !== start.sql.get(name),
   );
   if (hasNewPolicies) takeWantedPolicies(parts);
-  followRules(parts, cluster, wanted.unknownLabels);
+  followRules(parts, described, wanted.unknownLabels);
   // The Regions move, so the dumps no longer show where they are.
-  const dumps = cluster.dumps.filter((dump) => dump !== 'store' && dump !== 'region');
-  return withParts(withStores({ ...cluster, dumps, nodes: [...nodes.values()] }, stores), parts);
+  const dumps = described.dumps.filter((dump) => dump !== 'store' && dump !== 'region');
+  return withParts(withStores({ ...described, dumps, nodes: [...nodes.values()] }, stores), parts);
 }
 
 /** Returns the cluster after the steps so far. Until a node joins or the rules change, that is today's, with its dumps. */
 export function describeNow(runbook: Runbook): Description {
   const { sides, start, state, difference } = runbook;
   const joined = runbook.presentInstances(difference.added);
-  if (joined.length === 0 && state.cluster.rules === start.cluster.rules) return sides.today.description;
+  if (joined.length === 0 && state.described.rules === start.described.rules) return sides.today.described;
   const present = [...runbook.presentInstances(difference.before.instances), ...joined];
   return describeState(runbook, state, new Set(present.map(({ id }) => id)));
 }
 
-function labelsIn({ cluster }: ClusterState, id: string): string {
-  return JSON.stringify(cluster.stores.find(({ node }) => node.id === id)?.store.labels);
+function labelsIn({ described }: ClusterState, id: string): string {
+  return JSON.stringify(described.stores.find(({ node }) => node.id === id)?.store.labels);
 }

@@ -19,7 +19,7 @@ const risk = tr(
  * TiUP starts them in the order of its scale-out file. The order of Pods is fixed.
  */
 export function inJoiningOrder(runbook: Runbook, joining: readonly Instance[]): readonly Instance[] {
-  if (joining.length < 2 || joining[0]?.role !== 'pd' || runbook.cluster.isKubernetes) return joining;
+  if (joining.length < 2 || joining[0]?.role !== 'pd' || runbook.described.isKubernetes) return joining;
   const levels = levelsOfChange(runbook);
   const present = runbook.presentInstances(
     runbook.difference.before.instances.filter(({ role }) => role === 'pd'),
@@ -39,7 +39,7 @@ export function inJoiningOrder(runbook: Runbook, joining: readonly Instance[]): 
 export function memberRisks(runbook: Runbook, levels: () => readonly Level[]): Message[] {
   const { steps, sides, temporaryFlaws } = runbook;
   const pdAmong = (nodes: readonly Node[]) => nodes.flatMap(({ id, role }) => (role === 'pd' ? id : []));
-  let members = pdAmong(sides.today.description.nodes);
+  let members = pdAmong(sides.today.described.nodes);
   return steps.flatMap(({ kind, operations = [] }, index) => {
     const n = index + 1;
     const memberships: string[][] = [];

@@ -25,11 +25,11 @@ export interface Level {
 type Locate = (node: Node) => string | undefined;
 
 /** Returns the levels of the wanted cluster, the widest first, and then the machines. */
-export function levelsOfChange({ sides, cluster }: Runbook): Level[] {
-  const ends = once(() => [sides.today.description, sides.end()]);
-  const wanted = sides.wanted.description;
+export function levelsOfChange({ sides, described }: Runbook): Level[] {
+  const ends = once(() => [sides.today.described, sides.end()]);
+  const wanted = sides.wanted.described;
   // A node that is relabelled stays where it is, so both ends use its wanted labels.
-  const nodes = new Map([...cluster.nodes, ...wanted.nodes].map((node) => [node.id, node]));
+  const nodes = new Map([...described.nodes, ...wanted.nodes].map((node) => [node.id, node]));
   const levelOf = (name: string, locate: Locate): Level => {
     const places = new Map([...nodes].map(([id, node]) => [id, locate(node)?.toLowerCase()]));
     const placeOf = (id: string) => places.get(id);
@@ -74,19 +74,19 @@ export function crowdedPlace(
  * of each domain that has one. Otherwise a single store would count as safe from the loss of a new zone.
  */
 function survives(
-  cluster: Description,
+  described: Description,
   placeOf: Level['placeOf'],
   path: string,
   role: Node['role'],
 ): boolean {
-  const places = new Set(cluster.nodes.flatMap((node) => (node.role === role && placeOf(node.id)) || []));
-  const members = cluster.nodes.filter((node) => node.role === 'pd');
+  const places = new Set(described.nodes.flatMap((node) => (node.role === role && placeOf(node.id)) || []));
+  const members = described.nodes.filter((node) => node.role === 'pd');
   return (places.has(path) ? [path] : [...places]).every((lost) => {
     const isLost = ({ id }: Node) => placeOf(id) === lost;
-    const stores = cluster.nodes.filter((node) => node.role === 'tikv' && isLost(node));
+    const stores = described.nodes.filter((node) => node.role === 'tikv' && isLost(node));
     return (
       members.filter((member) => member.isDown || isLost(member)).length <= spareMembers(members.length) &&
-      expectedOutage(cluster, stores).unavailable === 0
+      expectedOutage(described, stores).unavailable === 0
     );
   });
 }

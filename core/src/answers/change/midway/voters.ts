@@ -63,7 +63,7 @@ function exposureAt(level: Level, { stage, script, layout }: Ending): Exposure |
   const { world } = stage;
   const votersOf = (region: Region | undefined) =>
     (region?.peers ?? []).flatMap((peer) =>
-      isVoter(peer) ? (script.cluster.storeById.get(peer.storeId)?.node.id ?? []) : [],
+      isVoter(peer) ? (script.described.storeById.get(peer.storeId)?.node.id ?? []) : [],
     );
   // A Region of two voters depends on two domains, and is counted for the first.
   const pathByRegion = new Map<number, string>();
@@ -112,8 +112,8 @@ function inTimeOrder(operators: Ending['stage']['voterChanges']) {
 }
 
 /** Returns the number of voters that the rules ask for in each class of data, as comparable text. */
-function voterCounts(cluster: Description | undefined): string {
-  return `${cluster?.classes.map(({ rules }) => sum(rules.map(({ role, count }) => (role === 'learner' ? 0 : count))))}`;
+function voterCounts(described: Description | undefined): string {
+  return `${described?.classes.map(({ rules }) => sum(rules.map(({ role, count }) => (role === 'learner' ? 0 : count))))}`;
 }
 
 function riskOf(
@@ -135,9 +135,9 @@ function riskOf(
     configuring.findLast((_, index) => counts[index + 1] !== counts[index]) ?? begunBy(fromMs).at(-1),
   );
   const to = Math.max(from, stepOf(begunBy(toMs - 1).at(-1)));
-  const time = timeAssuming(printDuration(Math.max(60_000, toMs - fromMs)), assumedData(ending.cluster));
+  const time = timeAssuming(printDuration(Math.max(60_000, toMs - fromMs)), assumedData(ending.described));
   const steps = message(from === to ? messages.step : messages.steps, { from, to });
-  const offersLearners = toMs - fromMs >= minMsForLearners && runbook.cluster.rules !== undefined;
+  const offersLearners = toMs - fromMs >= minMsForLearners && runbook.described.rules !== undefined;
   const [path = ''] = paths;
   const place = paths.size === 1 ? nameOf(path) : message(messages.anyPlace, { level });
   return paragraph([

@@ -62,12 +62,12 @@ export function interimInstances(difference: Difference): Instance[] {
 
 /** Appends the interim Pods to a description. Each is like a wanted Pod, on a Node of its own. */
 export function withInterimPods(
-  cluster: Description,
+  described: Description,
   wanted: Description,
   difference: Difference,
 ): Description {
   const ids = interimIdsOf(difference);
-  if (ids.size === 0) return cluster;
+  if (ids.size === 0) return described;
   const renamed = (value: string) => ids.get(value) ?? value;
   const relabelled = (labels: Node['labels']) =>
     labels.map(({ key, value }) => ({ key, value: renamed(value) }));
@@ -99,7 +99,7 @@ export function withInterimPods(
       : { ...one, node, store: { ...one.store, labels: relabelled(one.store.labels) } };
   });
   const hardware = new Map([...wanted.hardware].map(([id, machine]) => [renamed(id), machine]));
-  return withNodesOf(cluster, { ...wanted, nodes: [...twins.values()], stores, hardware });
+  return withNodesOf(described, { ...wanted, nodes: [...twins.values()], stores, hardware });
 }
 
 /** Returns the manifest of the interim Pods. `original` is the object of their set, with the wanted scheduling. */

@@ -119,21 +119,21 @@ function draftOf({ move, object, ids }: Interim) {
   };
 }
 
-function nodesWith({ cluster }: Runbook, ids: readonly string[]): Node[] {
-  return cluster.nodes.filter(({ id }) => ids.includes(id));
+function nodesWith({ described }: Runbook, ids: readonly string[]): Node[] {
+  return described.nodes.filter(({ id }) => ids.includes(id));
 }
 
 /** Returns the parts of a step that scales a set to 0. */
 function emptying(runbook: Runbook, title: Template, pods: PodWorkload, ids: readonly string[]) {
   return {
-    kind: { ...storePodsStepOf(runbook.cluster), title },
+    kind: { ...storePodsStepOf(runbook.described), title },
     commands: [scalePods(pods, 0), waitUntilGone(pods)],
     operations: scaleInOperations(runbook, nodesWith(runbook, ids)),
   };
 }
 
 function addHandOverSteps(runbook: Runbook, interim: Interim): void {
-  const { difference, state, deployer, cluster } = runbook;
+  const { difference, state, deployer, described } = runbook;
   const { object, set } = interim.move;
   const changes = changesByReplacement(difference).filter(({ sets }) => sets.includes(set));
   const original = mergePatch(state.objects.get(objectKey(object)), patchOf(changes));
@@ -145,7 +145,7 @@ function addHandOverSteps(runbook: Runbook, interim: Interim): void {
   runbook.add({
     ...draft,
     kind: addInterimStep,
-    before: [...(cluster.hasTls ? [message(certificates, draft.args)] : []), ...prerequisites([], changes)],
+    before: [...(described.hasTls ? [message(certificates, draft.args)] : []), ...prerequisites([], changes)],
     commands: [creation, deployer.show],
     operations: [runbook.operation('scaleOut', { joins: nodesWith(runbook, interim.ids), endsAtOnce: true })],
   });
@@ -186,9 +186,9 @@ function addScheduleStep(runbook: Runbook, interims: readonly Interim[]): void {
 
 function addReturnSteps(runbook: Runbook, interim: Interim): void {
   const ids = interim.move.set.instances;
-  const wanted = runbook.sides.wanted.description.stores.filter(({ node }) => ids.includes(node.id));
+  const wanted = runbook.sides.wanted.described.stores.filter(({ node }) => ids.includes(node.id));
   takeWantedCapacities(runbook, new Set(ids));
-  runbook.cluster = withFigures(runbook.cluster, ({ node, store }) => ({
+  runbook.described = withFigures(runbook.described, ({ node, store }) => ({
     labels: (wanted.find((one) => one.node.id === node.id)?.store ?? store).labels,
   }));
   const draft = draftOf(interim);

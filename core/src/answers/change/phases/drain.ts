@@ -37,11 +37,11 @@ const assumedWeights = tr(
 );
 
 /** Returns true if these instances are TiKV under TiUP, and the change both adds and removes such stores. */
-export function isReplacement({ cluster, difference }: Runbook, instances: readonly Instance[]): boolean {
+export function isReplacement({ described, difference }: Runbook, instances: readonly Instance[]): boolean {
   const { added, removed } = difference;
   const changed = new Set([...added, ...removed]);
   return (
-    !cluster.isKubernetes &&
+    !described.isKubernetes &&
     added.some(isTiKV) &&
     removed.some(isTiKV) &&
     instances.every((instance) => isTiKV(instance) && changed.has(instance))
@@ -78,10 +78,10 @@ export function drainedInRollback(joining: readonly Instance[]): Action {
 
 /** Returns the leaving stores whose copies can go to the other stores under one of the rules in force. */
 export function storesWithSuccessor(runbook: Runbook, leaving: readonly Instance[]): DescribedStore[] {
-  const { cluster, topology } = runbook.state;
+  const { described, topology } = runbook.state;
   const leavingIds = new Set(leaving.map(({ id }) => id));
   const joinedIds = new Set(runbook.difference.added.map(({ id }) => id));
-  const serving = cluster.stores.filter(
+  const serving = described.stores.filter(
     ({ node: { id, role } }) => role === 'tikv' && topology.servers.has(id) && !topology.leaving.has(id),
   );
   const movable = new Set(

@@ -134,7 +134,7 @@ function addSteps(runbook: Runbook, isSmaller: boolean): void {
   const online = changes.filter((change) => !needsStop(change) && shrinks(change) === isSmaller);
   for (const alike of groupBy(online, (one) => `${one.instance.role} ${summaryOf([one])}`).values())
     addOnlineStep(runbook, alike);
-  const { isKubernetes } = runbook.cluster;
+  const { isKubernetes } = runbook.described;
   const groups = groupBy(changes.filter(needsStop), ({ instance }) =>
     isKubernetes ? instance.role : machineOf(instance),
   );
@@ -172,7 +172,7 @@ function addOnlineStep(runbook: Runbook, changes: readonly [HardwareChange, ...H
 }
 
 function addRestartStep(runbook: Runbook, changes: readonly [HardwareChange, ...HardwareChange[]]): void {
-  const { isKubernetes, view } = runbook.cluster;
+  const { isKubernetes, view } = runbook.described;
   const [{ instance: first }] = changes;
   const machine = machineOf(first);
   const { before, after } = runbook.difference;
@@ -212,7 +212,7 @@ function addRestartStep(runbook: Runbook, changes: readonly [HardwareChange, ...
 
 /** Returns the stop of one machine's nodes, and an access through a PD member on another machine. */
 function plannedStopOf(runbook: Runbook, stopped: readonly Instance[]) {
-  const { cluster, difference, state, commandTarget } = runbook;
+  const { described, difference, state, commandTarget } = runbook;
   const once = (instances: readonly Instance[]) =>
     [...groupBy(instances, ({ id }) => id).values()].map(([first]) => first);
   const present = once(
@@ -223,12 +223,12 @@ function plannedStopOf(runbook: Runbook, stopped: readonly Instance[]) {
   const members = present.filter(({ role }) => role === 'pd');
   const staying = members.filter(({ id }) => !ids.has(id) && !state.dead.has(id));
   const stores = present.filter(({ role }) => role === 'tikv');
-  const replicas = Math.min(stores.length, cluster.view.config.replication.maxReplicas);
+  const replicas = Math.min(stores.length, described.view.config.replication.maxReplicas);
   const stop: PlannedStop = {
     nodes: once(stopped).map(namedInstance),
-    awaitsSync: canAwaitSync(cluster, down),
+    awaitsSync: canAwaitSync(described, down),
     // Rules that say which replicas may lead can leave the leaders nowhere to go.
-    pinsLeaders: (cluster.rules?.rules ?? []).some(({ role }) => role === 'leader' || role === 'follower'),
+    pinsLeaders: (described.rules?.rules ?? []).some(({ role }) => role === 'leader' || role === 'follower'),
     isOutage:
       staying.length < majority(members.length) || (replicas < 3 && stores.some(({ id }) => ids.has(id))),
   };
@@ -241,14 +241,14 @@ function plannedStopOf(runbook: Runbook, stopped: readonly Instance[]) {
 
 /** Asks the judge about a machine with several nodes. They stop together, and the simulation restarts them in turn. */
 function judgeSharedMachine(runbook: Runbook, machine: string, { at }: HardwareChange): void {
-  const description = describeNow(runbook);
-  const nodes = description.nodes.filter(({ machineName }) => machineName === machine);
-  const after = afterNamedLoss(description, [{ path: `machine=${machine}`, nodes, possibleNodes: [] }]);
-  for (const { what, status, why, guess } of after === undefined ? [] : breachesOf(description, after)) {
+  const described = describeNow(runbook);
+  const nodes = described.nodes.filter(({ machineName }) => machineName === machine);
+  const after = afterNamedLoss(described, [{ path: `machine=${machine}`, nodes, possibleNodes: [] }]);
+  for (const { what, status, why, guess } of after === undefined ? [] : breachesOf(described, after)) {
     if (what === 'quorums' && status === 'failed') runbook.refuse(costsQuorum, machine, { machine, why }, at);
     // The machine comes back, so nothing needs a repair.
     else if (what !== 'repair')
-      runbook.risks.push(withGuessNamed(description, guess, message(whileStopped, { machine, why })));
+      runbook.risks.push(withGuessNamed(described, guess, message(whileStopped, { machine, why })));
   }
 }
 

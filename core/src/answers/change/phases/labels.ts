@@ -32,11 +32,11 @@ const assumedLocation = tr(
 );
 
 /** Returns each relabelled store as PD has it, together with its new labels. */
-function relabelledStores({ cluster, difference }: Runbook) {
+function relabelledStores({ described, difference }: Runbook) {
   const wanted = new Map(difference.relabelled.map((instance) => [instance.id, storeLabels(instance)]));
-  return cluster.stores.flatMap((described) => {
-    const labels = wanted.get(described.node.id);
-    return labels === undefined ? [] : [{ described, labels }];
+  return described.stores.flatMap((describedStore) => {
+    const labels = wanted.get(describedStore.node.id);
+    return labels === undefined ? [] : [{ describedStore, labels }];
   });
 }
 
@@ -44,7 +44,7 @@ function relabelledStores({ cluster, difference }: Runbook) {
 export function unwrittenLabels({ start, sides }: Runbook, id: string): StoreLabel[] {
   // `running.written` is the cluster as its files describe it, without the dumps.
   const fileInstance = sides.today.cluster.running?.written.instances.find((instance) => instance.id === id);
-  const pdLabels = start.cluster.stores.find(({ node }) => node.id === id)?.store.labels ?? [];
+  const pdLabels = start.described.stores.find(({ node }) => node.id === id)?.store.labels ?? [];
   return fileInstance === undefined
     ? []
     : pdLabels.filter(({ key }) => labelValueIn(storeLabels(fileInstance), key) === '');
@@ -52,15 +52,15 @@ export function unwrittenLabels({ start, sides }: Runbook, id: string): StoreLab
 
 /** Returns true if the relabelled stores keep all their labels, with the same values. */
 export function onlyAddsLabels(runbook: Runbook): boolean {
-  return relabelledStores(runbook).every(({ described, labels }) =>
-    described.store.labels.every(({ key, value }) => labelValueIn(labels, key) === value),
+  return relabelledStores(runbook).every(({ describedStore, labels }) =>
+    describedStore.store.labels.every(({ key, value }) => labelValueIn(labels, key) === value),
   );
 }
 
 /** Returns the stores that the change removes later, and that still serve. The wanted files have no labels for them. */
 function leavingStores(runbook: Runbook): DescribedStore[] {
   const ids = new Set(runbook.presentInstances(runbook.difference.removed).map(({ id }) => id));
-  return runbook.cluster.stores.filter(({ node, state }) => ids.has(node.id) && state === 'Up');
+  return runbook.described.stores.filter(({ node, state }) => ids.has(node.id) && state === 'Up');
 }
 
 /**
@@ -71,12 +71,12 @@ function leavingStores(runbook: Runbook): DescribedStore[] {
 function newLevelLabels(runbook: Runbook, { node, store }: DescribedStore): StoreLabel[] {
   const { today, wanted } = runbook.sides;
   const staying = relabelledStores(runbook);
-  return wanted.description.levels.flatMap((key) => {
-    if (today.description.levels.includes(key) || labelValueIn(store.labels, key) !== '') return [];
+  return wanted.described.levels.flatMap((key) => {
+    if (today.described.levels.includes(key) || labelValueIn(store.labels, key) !== '') return [];
     const locationOf = (one: Node) => (isMachineLevel(key) ? one.machine : domainOf(one, key));
     const [agreed, other] = new Set(
-      staying.flatMap(({ described, labels }) =>
-        locationOf(described.node) === locationOf(node) ? labelValueIn(labels, key) || [] : [],
+      staying.flatMap(({ describedStore, labels }) =>
+        locationOf(describedStore.node) === locationOf(node) ? labelValueIn(labels, key) || [] : [],
       ),
     );
     // PD takes no colon in a label, so an IPv6 address gets hyphens.
@@ -88,10 +88,14 @@ function newLevelLabels(runbook: Runbook, { node, store }: DescribedStore): Stor
   });
 }
 
-function setLabels(runbook: Runbook, described: DescribedStore, labels: readonly StoreLabel[]): Action[] {
+function setLabels(
+  runbook: Runbook,
+  describedStore: DescribedStore,
+  labels: readonly StoreLabel[],
+): Action[] {
   return labels
-    .filter(({ key, value }) => labelValueIn(described.store.labels, key) !== value)
-    .map((label) => setLabel(storeNameOf(described, runbook.state.topology), label));
+    .filter(({ key, value }) => labelValueIn(describedStore.store.labels, key) !== value)
+    .map((label) => setLabel(storeNameOf(describedStore, runbook.state.topology), label));
 }
 
 /** Returns the actions that give the leaving stores their labels for new levels with pd-ctl, which needs no restart. */
@@ -123,28 +127,32 @@ export function setLabelsInPd(runbook: Runbook): Action[] {
     ({ key, value }) =>
       !isWithinZone(key) &&
       staying.every(
-        ({ described, labels }) =>
-          labelValueIn(labels, key) === value && labelValueIn(described.store.labels, key) === '',
+        ({ describedStore, labels }) =>
+          labelValueIn(labels, key) === value && labelValueIn(describedStore.store.labels, key) === '',
       ),
   );
-  const leaving = leavingStores(runbook).map((described) => {
-    const ofLevels = newLevelLabels(runbook, described);
+  const leaving = leavingStores(runbook).map((describedStore) => {
+    const ofLevels = newLevelLabels(runbook, describedStore);
     const others = common
       .filter(({ key }) => labelValueIn(ofLevels, key) === '')
-      .map(({ key, value }) => ({ key, value: domainOf(described.node, key) ?? value }));
-    return { described, labels: [...ofLevels, ...others] };
+      .map(({ key, value }) => ({ key, value: domainOf(describedStore.node, key) ?? value }));
+    return { describedStore, labels: [...ofLevels, ...others] };
   });
-  return [...staying, ...leaving].flatMap(({ described, labels }) => setLabels(runbook, described, labels));
+  return [...staying, ...leaving].flatMap(({ describedStore, labels }) =>
+    setLabels(runbook, describedStore, labels),
+  );
 }
 
 /** Returns the actions that delete old labels from PD. Removing a label from the file does not remove it from PD. */
 export function deleteStaleLabels(runbook: Runbook): Action[] {
-  return relabelledStores(runbook).flatMap(({ described, labels }) => {
-    const unwritten = unwrittenLabels(runbook, described.node.id);
+  return relabelledStores(runbook).flatMap(({ describedStore, labels }) => {
+    const unwritten = unwrittenLabels(runbook, describedStore.node.id);
     const remainingLabels = [...labels, ...unwritten.filter(({ key }) => labelValueIn(labels, key) === '')];
-    return described.store.labels
+    return describedStore.store.labels
       .filter(({ key }) => !key.startsWith(engineKey) && labelValueIn(remainingLabels, key) === '')
-      .map(({ key }) => deleteLabel(storeNameOf(described, runbook.state.topology), key, remainingLabels));
+      .map(({ key }) =>
+        deleteLabel(storeNameOf(describedStore, runbook.state.topology), key, remainingLabels),
+      );
   });
 }
 
@@ -157,7 +165,7 @@ export const addRevertedLabelsRisk: Phase = (runbook) => {
   const fileInstances = new Map(
     sides.today.cluster.running?.written.instances.map((instance) => [instance.id, instance]),
   );
-  const drifted = start.cluster.stores.flatMap(({ node, store }) => {
+  const drifted = start.described.stores.flatMap(({ node, store }) => {
     const fileInstance = fileInstances.get(node.id);
     const differs = ({ key, value }: StoreLabel) => labelValueIn(store.labels, key) !== value;
     return fileInstance?.host !== undefined &&
@@ -176,12 +184,15 @@ export const addRevertedLabelsRisk: Phase = (runbook) => {
 export function widenedRules(runbook: Runbook): Rule[] {
   const stores = relabelledStores(runbook);
   const isGone = (key: string, value: string) =>
-    runbook.sides.wanted.description.stores.every(({ store }) => labelValueIn(store.labels, key) !== value);
+    runbook.sides.wanted.described.stores.every(({ store }) => labelValueIn(store.labels, key) !== value);
   // Returns the new values that a constraint must also list. A value counts as renamed if the constraint lists it, a
   // relabelled store replaces it, and no store of the wanted cluster keeps it.
   const renamedValues = ({ key, values }: LabelConstraint) =>
-    stores.flatMap(({ described, labels }) => {
-      const [oldValue, newValue] = [labelValueIn(described.store.labels, key), labelValueIn(labels, key)];
+    stores.flatMap(({ describedStore, labels }) => {
+      const [oldValue, newValue] = [
+        labelValueIn(describedStore.store.labels, key),
+        labelValueIn(labels, key),
+      ];
       return values.includes(oldValue) &&
         newValue !== '' &&
         !values.includes(newValue) &&
@@ -193,7 +204,7 @@ export function widenedRules(runbook: Runbook): Rule[] {
     labelConstraints.some((constraint) => renamedValues(constraint).length > 0);
   for (const { name, rules } of runbook.difference.before.placement?.policies ?? [])
     if (rules.some(({ rule }) => isAffected(rule))) runbook.refuse(namedByPolicy, name);
-  return (runbook.cluster.rules?.rules ?? []).filter(isAffected).map((rule) => ({
+  return (runbook.described.rules?.rules ?? []).filter(isAffected).map((rule) => ({
     ...rule,
     labelConstraints: rule.labelConstraints.map((constraint) => ({
       ...constraint,

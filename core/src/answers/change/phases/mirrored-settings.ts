@@ -54,10 +54,10 @@ export function refuseOutranked(runbook: Runbook, rules: readonly Rule[]): void 
 
 /** Returns the rules as PD has them. The model leaves out an isolation level whose labels are unknown. */
 export function rulesInPd({ start, sides }: Runbook, rules: readonly Rule[]): Rule[] {
-  const { openIsolation } = sides.today.description;
+  const { openIsolation } = sides.today.described;
   return rules.map(
     (rule) =>
-      (start.cluster.rules?.rules.includes(rule) &&
+      (start.described.rules?.rules.includes(rule) &&
         openIsolation.find((one) => ruleKey(one) === ruleKey(rule))) ||
       rule,
   );
@@ -77,7 +77,7 @@ function addStep(
   runbook.add({
     kind: { ...besideRulesStep, ifSkipped },
     args: { keys: listOf('text'), old: listOf('old') },
-    commands: [setBesideRules(edits, rulesInPd(runbook, runbook.cluster.rules?.rules ?? []))],
+    commands: [setBesideRules(edits, rulesInPd(runbook, runbook.described.rules?.rules ?? []))],
     configures: 'set',
     at: runbook.difference.settings
       .filter(({ key }) => edits.some(({ name }) => key === `replication.${name}`))
@@ -88,7 +88,7 @@ function addStep(
 /** Sets `location-labels`, which TiDB Operator and `strictly-match-label` use whatever the rules say. */
 export function setLocationLabels(runbook: Runbook): void {
   const text = changedReplication(runbook, 'location-labels');
-  const { locationLabels, isolationLevel } = runbook.cluster.view.config.replication;
+  const { locationLabels, isolationLevel } = runbook.described.view.config.replication;
   if (text === undefined || text === `${locationLabels}`) return;
   const isRuled = ownsDefaultRule(runbook.difference.before);
   // PD refuses an isolation level outside the labels. Under rules, any old label may be its level.
@@ -99,16 +99,16 @@ export function setLocationLabels(runbook: Runbook): void {
     editOf(runbook, 'location-labels', text),
   ];
   if (isRuled) {
-    if (runbook.cluster.isKubernetes) takeWantedLabels(runbook);
+    if (runbook.described.isKubernetes) takeWantedLabels(runbook);
     addStep(runbook, edits);
   } else for (const edit of edits) setReplication(runbook, edit.name, edit.text, edit.old, false);
 }
 
 /** Lowers `max-replicas` if it would keep the old stores from leaving. */
 export function lowerMaxReplicas(runbook: Runbook): void {
-  const stores = runbook.sides.wanted.description.nodes.filter(({ role }) => role === 'tikv').length;
+  const stores = runbook.sides.wanted.described.nodes.filter(({ role }) => role === 'tikv').length;
   const wanted = runbook.difference.after.replication.maxReplicas.value;
-  if (wanted <= stores && stores < runbook.cluster.view.config.replication.maxReplicas)
+  if (wanted <= stores && stores < runbook.described.view.config.replication.maxReplicas)
     addStep(runbook, [editOf(runbook, 'max-replicas', `${wanted}`)], tooFewStores);
 }
 
@@ -127,7 +127,7 @@ export function followSettingsAgain(runbook: Runbook): void {
   ].filter(
     ({ name, text, old }) =>
       (!isCertain(`replication.${name}`) || text !== old) &&
-      hasPdSetting(runbook.cluster.version, `replication.${name}`),
+      hasPdSetting(runbook.described.version, `replication.${name}`),
   );
   if (edits.length > 0) addStep(runbook, edits, staysLocked);
 }

@@ -41,11 +41,9 @@ export function membersRejoin(difference: Difference): boolean {
 }
 
 /** Returns the priorities by the members' ids, and the rules behind them as comparable text. */
-function preferenceOf({ cluster, description }: Side) {
+function preferenceOf({ cluster, described }: Side) {
   const rules = cluster.placement?.ruleFiles.length ? writtenRules(cluster) : undefined;
-  const priorities = new Map(
-    [...leaderPrioritiesOf(description, rules)].map(([{ id }, value]) => [id, value]),
-  );
+  const priorities = new Map([...leaderPrioritiesOf(described, rules)].map(([{ id }, value]) => [id, value]));
   const places = mainRulesOf(rules).map(({ role, labelConstraints }) => [role, labelConstraints]);
   return { priorities, places: JSON.stringify(places) };
 }
@@ -56,14 +54,14 @@ export const pdPrioritiesPhase: Phase = (runbook) => {
   const [old, wanted] = [preferenceOf(sides.today), preferenceOf(sides.wanted)];
   if (old.priorities.size + wanted.priorities.size === 0) return;
   const rejoin = membersRejoin(difference);
-  const members = sides.wanted.description.nodes
+  const members = sides.wanted.described.nodes
     .filter(({ role }) => role === 'pd')
     .map(({ id, name }) => {
       const [from, to] = [old, wanted].map(({ priorities }) =>
         priorities.has(id) ? priorities.get(id) : leaderPriority.none,
       );
       // TiDB Operator v2 generates the names of the Pods.
-      return { id, name, from, to: runbook.cluster.kind === 'operator-v2' ? undefined : to };
+      return { id, name, from, to: runbook.described.kind === 'operator-v2' ? undefined : to };
     });
   const unknown = members.filter(
     ({ from, to }) => to === undefined && (from !== undefined || rejoin || old.places !== wanted.places),

@@ -57,7 +57,7 @@ export function setInPd(
   restored = changes,
 ): void {
   const commands = changes.flatMap((change): Action[] => {
-    const text = valueInForce(runbook.cluster.version, change, 'after');
+    const text = valueInForce(runbook.described.version, change, 'after');
     if (text === undefined) runbook.refuse(refusals.noDefault, change.key, {}, change.at);
     if (text === undefined || change.isInForce) return [];
     const action = setPdSetting(change.key, text);
@@ -91,8 +91,11 @@ export function addPdSettingsStep(runbook: Runbook, settings: readonly SettingCh
   // once the others are set.
   const refusedRank = (change: SettingChange) =>
     Number(
-      !withSetting(runbook.cluster, change.key, valueInForce(runbook.cluster.version, change, 'after') ?? '')
-        .ok,
+      !withSetting(
+        runbook.described,
+        change.key,
+        valueInForce(runbook.described.version, change, 'after') ?? '',
+      ).ok,
     );
   setInPd(
     runbook,
@@ -105,12 +108,12 @@ export function addPdSettingsStep(runbook: Runbook, settings: readonly SettingCh
 
 /** Adds a step that updates the deployed files, so that they match the new settings persisted in PD. */
 export function recordPdSettings(runbook: Runbook, difference: Difference): void {
-  const { deployer, cluster } = runbook;
+  const { deployer, described } = runbook;
   const allPdSettings = difference.settings.filter(({ role }) => role === 'pd');
   const persisted = allPdSettings.filter(isPersistedByPd);
   // On Kubernetes, skip the step if other PD settings change too. A manifest has all of PD's settings in one value,
   // and the step for those other settings has already written that value.
-  if (persisted.length === 0 || (cluster.isKubernetes && persisted.length < allPdSettings.length)) return;
+  if (persisted.length === 0 || (described.isKubernetes && persisted.length < allPdSettings.length)) return;
   const manifests = difference.manifests.filter(
     ({ what, sets }) => what === 'config' && sets[0]?.role === 'pd',
   );

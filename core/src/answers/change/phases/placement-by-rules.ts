@@ -81,13 +81,13 @@ export const placeByRules: Phase = (runbook) => {
   relabel(runbook, !changesRules && joining.length + leaving.length === 0);
   setLocationLabels(runbook);
   const [old, wanted] = [
-    rulesInPd(runbook, mainRulesOf(runbook.cluster.rules)),
+    rulesInPd(runbook, mainRulesOf(runbook.described.rules)),
     mainRulesOf(writtenRules(after)),
   ];
   if (!changesRules) refuseOutranked(runbook, wanted);
   const growth = copiesUnder(wanted) - copiesUnder(old);
   const [arriving, departing] = canBeStaged(runbook, [...old, ...wanted])
-    ? [sitesAmong(runbook.cluster, wanted, joining), sitesAmong(runbook.cluster, old, leaving)]
+    ? [sitesAmong(runbook.described, wanted, joining), sitesAmong(runbook.described, old, leaving)]
     : [[], []];
   const fenced = withFences(old, arriving);
   if (arriving.length > 0) addStage(runbook, fenceStep, arriving, fenced, false);
@@ -100,7 +100,7 @@ export const placeByRules: Phase = (runbook) => {
   if (growth < 0 && lastKept.length > 0)
     addStage(runbook, shrinkOthersStep, departing, [...withFences(wanted, departing), ...lastKept], true);
   if (removed.some(isStore)) lowerMaxReplicas(runbook);
-  const stillGrows = copiesUnder(wanted) > copiesUnder(mainRulesOf(runbook.cluster.rules));
+  const stillGrows = copiesUnder(wanted) > copiesUnder(mainRulesOf(runbook.described.rules));
   // A policy may need to change before the stores can leave, so then nothing waits for their removal.
   const keepsFences = departing.length > 0 && !changesPolicies(runbook.difference.placement);
   if (keepsFences) addStage(runbook, emptySitesStep, departing, withFences(wanted, departing), true);
@@ -117,19 +117,19 @@ export const placeByRules: Phase = (runbook) => {
 
 /** Returns true if the files change the rules that PD has, and these add up: they share a group, and override nothing. */
 function canBeStaged(
-  { start, cluster, difference: { before, after, placement } }: Runbook,
+  { start, described, difference: { before, after, placement } }: Runbook,
   rules: readonly Rule[],
 ): boolean {
   const id = rules[0]?.groupId ?? '';
   const written = ruleTexts(writtenRules(before));
-  const inPd = ruleTexts(start.cluster.rules);
+  const inPd = ruleTexts(start.described.rules);
   return (
     changesPlacement(placement) &&
-    mainRulesOf(start.cluster.rules)
+    mainRulesOf(start.described.rules)
       .map(ruleKey)
       .every((key) => inPd.get(key) === written.get(key)) &&
     rules.every((rule) => rule.groupId === id && !rule.override && coversAllKeys(rule)) &&
-    JSON.stringify(ruleGroupIn(cluster.rules, id)) === JSON.stringify(ruleGroupIn(writtenRules(after), id))
+    JSON.stringify(ruleGroupIn(described.rules, id)) === JSON.stringify(ruleGroupIn(writtenRules(after), id))
   );
 }
 
@@ -154,7 +154,7 @@ function addStage(
   rules: readonly Rule[],
   waits: boolean,
 ): void {
-  const present = mainRulesOf(runbook.cluster.rules);
+  const present = mainRulesOf(runbook.described.rules);
   const textOf = (rule: Rule) => JSON.stringify(ruleJson(rule));
   const changed = rules.filter((rule) => !present.map(textOf).includes(textOf(rule)));
   const dropped = rulesNotIn(present, rules);
@@ -169,10 +169,10 @@ function addStage(
 
 /** Returns true if one command of TiUP can remove these stores. */
 function canLeaveAtOnce(runbook: Runbook, leaving: readonly Instance[]): boolean {
-  const { cluster, difference } = runbook;
+  const { described, difference } = runbook;
   return (
     leaving.length > 0 &&
-    !cluster.isKubernetes &&
+    !described.isKubernetes &&
     changesPlacement(difference.placement) &&
     !difference.redeployed.some(([old]) => isTiKV(old)) &&
     leaving.every((store) => isUp(runbook, store))

@@ -39,9 +39,9 @@ const risks = {
 };
 
 /** Returns the new value of a replication setting, or undefined if it does not change. */
-export function changedReplication({ difference, cluster }: Runbook, name: string): string | undefined {
+export function changedReplication({ difference, described }: Runbook, name: string): string | undefined {
   const change = difference.settings.find(({ role, key }) => role === 'pd' && key === `replication.${name}`);
-  return change && (valueInForce(cluster.version, change, 'after') ?? '');
+  return change && (valueInForce(described.version, change, 'after') ?? '');
 }
 
 /** Adds a step that changes PD's configuration. If `waits` is true, the step lasts until PD has moved all data. */
@@ -56,9 +56,9 @@ export function addConfiguringStep(runbook: Runbook, draft: Draft, waits: boolea
 /** Gives the stores in the runbook's current state their wanted labels. */
 export function takeWantedLabels(runbook: Runbook): void {
   const wantedLabelsById = new Map(
-    runbook.sides.wanted.description.stores.map(({ node, store }) => [node.id, store.labels]),
+    runbook.sides.wanted.described.stores.map(({ node, store }) => [node.id, store.labels]),
   );
-  runbook.cluster = withFigures(runbook.cluster, ({ node, store }) => ({
+  runbook.described = withFigures(runbook.described, ({ node, store }) => ({
     labels: wantedLabelsById.get(node.id) ?? store.labels,
   }));
 }
@@ -78,7 +78,7 @@ export function setReplication(
 
   const commands = [setPdSetting(key, text)];
   // On Kubernetes this also relabels the stores, because TiDB Operator copies PD's location labels from the Nodes.
-  if (name === 'location-labels' && runbook.cluster.isKubernetes) takeWantedLabels(runbook);
+  if (name === 'location-labels' && runbook.described.isKubernetes) takeWantedLabels(runbook);
   const oldText = runbook.state.pdSettings.has(key) ? old || "''" : '?';
   const args = { keys: `${name} = ${text || "''"}`, old: `${name} = ${oldText}` };
   const at = runbook.difference.settings.filter((one) => one.key === key).map((one) => one.at);

@@ -18,7 +18,7 @@ type AddStep = (waits: boolean) => void;
 
 export const placementPhase: Phase = (runbook) => {
   const name = 'strictly-match-label';
-  const isStrict = runbook.cluster.view.config.replication.strictlyMatchLabel;
+  const isStrict = runbook.described.view.config.replication.strictlyMatchLabel;
   const wanted = changedReplication(runbook, name) ?? `${isStrict}`;
   // With strictly-match-label, PD refuses labels that differ from its location labels. So turn the setting off while the
   // location labels change, and restore it at the end.
@@ -37,7 +37,7 @@ const placeBySettings: Phase = (runbook) => {
   const [joining = [], leaving = []] = [added, removed].map((instances) =>
     instances.filter(({ role }) => role === 'tikv'),
   );
-  const current = runbook.cluster.view.config.replication;
+  const current = runbook.described.view.config.replication;
   const changedValue = (name: string) => changedReplication(runbook, name);
   const settingSteps = (name: string, text: string | undefined, old: unknown): AddStep[] =>
     text === undefined || text === String(old)

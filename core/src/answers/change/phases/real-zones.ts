@@ -18,12 +18,12 @@ const messages = {
 
 /** Returns the commands and the preconditions of a scale-in. If a check of the zones fails, nothing is removed. */
 export function checkedScaleIn(
-  { deployer, sides, difference, cluster }: Runbook,
+  { deployer, sides, difference, described }: Runbook,
   instances: readonly Instance[],
 ): { readonly commands: readonly Command[]; readonly before: readonly Message[] } {
   const commands = instances.length === 0 ? [] : deployer.scaleIn(instances);
   const leaves = (id: string) => [...instances, ...difference.removed].some((one) => one.id === id);
-  const sets = setsShrinkingByGuess(sides.today.description, instances).filter(
+  const sets = setsShrinkingByGuess(sides.today.described, instances).filter(
     (set) => set.instances.filter((id) => !leaves(id)).length > 1,
   );
   if (sets.length === 0) return { commands, before: [] };
@@ -36,6 +36,6 @@ export function checkedScaleIn(
         ? action
         : { ...action, commands: (access) => checked(access, action.commands(access)) },
     ),
-    before: [message(cluster.kind === 'operator-v2' ? messages.v2 : messages.v1)],
+    before: [message(described.kind === 'operator-v2' ? messages.v2 : messages.v1)],
   };
 }

@@ -57,8 +57,8 @@ const deleteLabelsStep: StepKind = {
 function restartsLast({ sides: { today, wanted }, difference }: Runbook): boolean {
   return (
     difference.relabelled.length > 0 &&
-    !sparesOne('tikv', today.description) &&
-    sparesOne('tikv', wanted.description)
+    !sparesOne('tikv', today.described) &&
+    sparesOne('tikv', wanted.described)
   );
 }
 

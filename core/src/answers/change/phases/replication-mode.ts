@@ -21,7 +21,7 @@ export const replicationMode: Phase = (runbook) => {
     (one) => isPersistedByPd(one) && one.key.startsWith('replication-mode.'),
   );
   const [wasOn, isOn] = [runbook.sides.today, runbook.sides.wanted].map(
-    ({ description }) => description.requests.drAutoSync !== undefined,
+    ({ described }) => described.requests.drAutoSync !== undefined,
   );
   const modeChanges = changes.filter(({ key }) => key === modeKey);
   // PD ignores the data center settings while DR auto-sync is off, so deleting them then needs no command.

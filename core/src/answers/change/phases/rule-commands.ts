@@ -33,11 +33,16 @@ export function ruleCommands(runbook: Runbook): Action[] {
  * Returns the actions for the changed rules, and leaves PD's other rules alone. New and dropped rules go in one
  * request, because PD would reject an intermediate state with no rule or with two leader rules.
  */
-function ruleActions({ difference: { before, after, placement }, start, cluster, risks }: Runbook): Action[] {
+function ruleActions({
+  difference: { before, after, placement },
+  start,
+  described,
+  risks,
+}: Runbook): Action[] {
   if (placement.ruleFiles.length + placement.droppedRules.length === 0) return [];
   const [old, wanted] = [writtenRules(before), writtenRules(after)];
-  const [oldTexts, wantedTexts, pdTexts] = [ruleTexts(old), ruleTexts(wanted), ruleTexts(cluster.rules)];
-  const startTexts = ruleTexts(start.cluster.rules);
+  const [oldTexts, wantedTexts, pdTexts] = [ruleTexts(old), ruleTexts(wanted), ruleTexts(described.rules)];
+  const startTexts = ruleTexts(start.described.rules);
   // A rule needs a change if PD does not have its wanted form, and the files or an earlier step have changed it.
   const needsChange = (rule: Rule) => {
     const [inOld, inWanted, inPd, atStart] = [oldTexts, wantedTexts, pdTexts, startTexts].map((texts) =>
@@ -59,7 +64,7 @@ function ruleActions({ difference: { before, after, placement }, start, cluster,
     risks.push(message(keepsDefault));
   const groupIds = [...new Set([old, wanted].flatMap((set) => set?.groups.map(({ id }) => id) ?? []))];
   const changedGroups = groupIds.filter((id) =>
-    [old, cluster.rules].every(
+    [old, described.rules].every(
       (set) => JSON.stringify(ruleGroupIn(set, id)) !== JSON.stringify(ruleGroupIn(wanted, id)),
     ),
   );
@@ -73,7 +78,7 @@ function ruleActions({ difference: { before, after, placement }, start, cluster,
   );
   if (changedGroups.length > 0 && areAllBundles) return [saveBundles(touchedGroups, wanted)];
   const saves = changed.length + dropped.length === 0 ? [] : [saveRules(changed, dropped)];
-  const isNew = (id: string) => !cluster.rules?.rules.some(({ groupId }) => groupId === id);
+  const isNew = (id: string) => !described.rules?.rules.some(({ groupId }) => groupId === id);
   const setGroups = (ids: readonly string[]) => ids.map((id) => setRuleGroup(ruleGroupIn(wanted, id)));
   // A new group is set before its rules are saved, and an existing group after.
   return [

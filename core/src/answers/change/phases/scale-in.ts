@@ -109,10 +109,10 @@ const noOtherWave = tr('No other wave is running: a Region can have replicas in 
 export function addScaleInSteps(runbook: Runbook, instances: readonly Instance[]): void {
   const [first] = instances;
   if (first === undefined) return;
-  const { deployer, difference, cluster } = runbook;
+  const { deployer, difference, described } = runbook;
   // On TiUP a store that has left already only needs `prune`. On Kubernetes its Pod still has to be scaled in.
   const toScaleIn = instances.filter(
-    (instance) => cluster.isKubernetes || !runbook.state.topology.leaving.has(instance.id),
+    (instance) => described.isKubernetes || !runbook.state.topology.leaving.has(instance.id),
   );
   const waves = toScaleIn.length === 0 ? [] : wavesOf(runbook, toScaleIn);
   const isLastCdc =
@@ -135,7 +135,7 @@ export function addScaleInSteps(runbook: Runbook, instances: readonly Instance[]
     const removal = checkedScaleIn(runbook, toBegin);
     runbook.add({
       kind: {
-        ...kindOf(first, cluster),
+        ...kindOf(first, described),
         ...(isDead && isStore(first) ? { before: [othersUp] } : {}),
         ...(hasSeveralWaves ? { title: waveTitle } : {}),
         ...(toBegin.length === 0 ? awaitStores : {}),
@@ -165,7 +165,7 @@ export function addScaleInSteps(runbook: Runbook, instances: readonly Instance[]
   if (waves.length > 0) runbook.hasPendingMoves = false;
   const commands = deployer.cleanUp(instances);
   const leavesClaims =
-    cluster.isKubernetes &&
+    described.isKubernetes &&
     first.role === 'tiflash' &&
     difference.after.kind === 'tidbcluster' &&
     difference.after.sections.every(({ role }) => role !== 'tiflash');
@@ -183,20 +183,20 @@ function leavesInTurn({ isKubernetes, kind }: Description): boolean {
 
 /** Returns the operations that simulate one scale-in. If the nodes leave in turn, the last one goes first. */
 export function scaleInOperations(runbook: Runbook, nodes: readonly Node[]) {
-  const groups = leavesInTurn(runbook.cluster) ? nodes.toReversed().map((node) => [node]) : [nodes];
+  const groups = leavesInTurn(runbook.described) ? nodes.toReversed().map((node) => [node]) : [nodes];
   return groups.flatMap((leaves) => (leaves.length === 0 ? [] : runbook.operation('scaleIn', { leaves })));
 }
 
 /** Returns the kind of step in which TiDB Operator removes stores. */
-export function storePodsStepOf(cluster: Description): StepKind {
-  return leavesInTurn(cluster) ? removeStorePodsStep : removeGroupStoresStep;
+export function storePodsStepOf(described: Description): StepKind {
+  return leavesInTurn(described) ? removeStorePodsStep : removeGroupStoresStep;
 }
 
-function kindOf(instance: Instance, cluster: Description): StepKind {
-  const { isKubernetes, version } = cluster;
+function kindOf(instance: Instance, described: Description): StepKind {
+  const { isKubernetes, version } = described;
   if (isStore(instance))
     return isKubernetes
-      ? storePodsStepOf(cluster)
+      ? storePodsStepOf(described)
       : atLeast(version, 'v6.1.0')
         ? removeStoresStep
         : { ...removeStoresStep, undo: undoByHttp };
@@ -216,7 +216,7 @@ function movePdLeader(runbook: Runbook): Action[] {
   const [next] = runbook.nodesOf(
     [...kept, ...added].filter(({ id, role }) => role === 'pd' && !runbook.state.dead.has(id)),
   );
-  return next === undefined || runbook.cluster.isKubernetes ? [] : [transferPdLeader(next.name)];
+  return next === undefined || runbook.described.isKubernetes ? [] : [transferPdLeader(next.name)];
 }
 
 /**

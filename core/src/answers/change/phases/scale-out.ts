@@ -73,7 +73,7 @@ export function addScaleOutSteps(runbook: Runbook, wanted: readonly Instance[], 
   const instances = inJoiningOrder(runbook, withoutMovedPods(runbook, wanted));
   const [first] = instances;
   if (first === undefined) return;
-  const { deployer, difference, steps, cluster } = runbook;
+  const { deployer, difference, steps, described } = runbook;
   const oldIds = new Set(difference.before.instances.map(({ id }) => id));
   // Look up the joining nodes by address, for the simulation. Skip a Compute Node that reuses the address of an old
   // store, because the lookup would find that store and make it rejoin.
@@ -111,14 +111,14 @@ export function addScaleOutSteps(runbook: Runbook, wanted: readonly Instance[], 
       deployer.show,
     ],
     before: [
-      message(cluster.isKubernetes ? messages.pods : messages.machines),
+      message(described.isKubernetes ? messages.pods : messages.machines),
       ...deadServers.map(({ id }) => message(scaleOutEndsWithError, { id })),
     ],
     operations: [runbook.operation('scaleOut', { joins, endsAtOnce: !waitsForData })],
     at: instances.map(({ head }) => head),
   });
   const tidb = difference.kept.filter(({ role }) => role === 'tidb');
-  if (first.role === 'tiproxy' && !isRoleDeployed && !cluster.isKubernetes && tidb.length > 0)
+  if (first.role === 'tiproxy' && !isRoleDeployed && !described.isKubernetes && tidb.length > 0)
     runbook.add({
       kind: sessionCertificateStep,
       args: {},

@@ -159,7 +159,7 @@ function addOnline(
 ): void {
   const { settings = [] } = edits;
   const hasDerivedOldValue = (change: SettingChange) =>
-    valueInForce(runbook.cluster.version, change, 'before') === undefined;
+    valueInForce(runbook.described.version, change, 'before') === undefined;
   const rollsBackByRestart =
     runbook.state.dead.size === 0 &&
     settings.some(hasDerivedOldValue) &&
@@ -182,11 +182,11 @@ function addOnline(
 function onlineStatements(runbook: Runbook, change: SettingChange, roleCount: number): Action[] | undefined {
   const { role, key, catalogueEntry, instances } = change;
   const [before, after] = (['before', 'after'] as const).map((side) =>
-    valueInForce(runbook.cluster.version, change, side),
+    valueInForce(runbook.described.version, change, side),
   );
   const setsVariable = variableStatements(runbook, change);
   if (setsVariable !== undefined) return setsVariable;
-  if (catalogueEntry?.presence(runbook.cluster.version) === 'removed') return [];
+  if (catalogueEntry?.presence(runbook.described.version) === 'removed') return [];
   // TiKV can resize this pool online, but cannot switch it on or off.
   const switchesPool = key === 'raftstore.store-io-pool-size' && [before, after].includes('0');
   // A statement can change only an online setting of TiKV or PD. It is not used for a secret or a list.
@@ -212,10 +212,10 @@ function onlineStatements(runbook: Runbook, change: SettingChange, roleCount: nu
 
 /** Returns the statement for a setting that has become a system variable, or undefined for any other setting. */
 function variableStatements(
-  { cluster }: Runbook,
+  { described }: Runbook,
   { catalogueEntry, after }: SettingChange,
 ): Action[] | undefined {
-  const variable = systemVariableOf(catalogueEntry, cluster.version);
+  const variable = systemVariableOf(catalogueEntry, described.version);
   if (variable === undefined) return undefined;
   return after === undefined ? [] : [setOnline(`GLOBAL ${variable}`, after, undefined)];
 }
@@ -272,9 +272,9 @@ function addEditStep(
   // capacity of stores.
   const changesSnapshotSpeed = settings.some(({ key }) => snapshotKeys.includes(key));
   if (changesSnapshotSpeed)
-    runbook.cluster = {
-      ...runbook.cluster,
-      snapshotBytesPerSecond: runbook.sides.wanted.description.snapshotBytesPerSecond,
+    runbook.described = {
+      ...runbook.described,
+      snapshotBytesPerSecond: runbook.sides.wanted.described.snapshotBytesPerSecond,
     };
   const changesCapacity = settings.some(({ key }) =>
     ['raftstore.capacity', tiflashCapacityKey].includes(key),
@@ -309,9 +309,9 @@ function addEditStep(
 /** Gives the stores in the runbook's cluster their wanted capacities: those with these `ids`, or else all. */
 export function takeWantedCapacities(runbook: Runbook, ids?: ReadonlySet<string>): void {
   const wanted = new Map(
-    runbook.sides.wanted.description.stores.map(({ node, store }) => [node.id, store.capacityBytes]),
+    runbook.sides.wanted.described.stores.map(({ node, store }) => [node.id, store.capacityBytes]),
   );
-  runbook.cluster = withFigures(runbook.cluster, ({ node, store }) => {
+  runbook.described = withFigures(runbook.described, ({ node, store }) => {
     const capacityBytes = ((ids?.has(node.id) ?? true) && wanted.get(node.id)) || store.capacityBytes;
     return {
       capacityBytes,

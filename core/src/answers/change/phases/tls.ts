@@ -64,7 +64,7 @@ export const tlsPhase: Phase = (runbook) => {
   // would be removed first, because it could not rejoin.
   const dead = kept.filter(({ id }) => runbook.state.dead.has(id));
   if (dead.length > 0) return runbook.refuse(refusals.dead, runbook.names(dead), {}, field.at);
-  const { hasTls } = runbook.sides.wanted.description;
+  const { hasTls } = runbook.sides.wanted.described;
   const [remainingMember, ...otherMembers] = [...kept, ...added].filter(
     ({ id, role }) => role === 'pd' && runbook.state.topology.servers.has(id),
   );

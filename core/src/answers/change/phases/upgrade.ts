@@ -88,7 +88,7 @@ export const upgradePhase: Phase = (runbook) => {
   const pinned = kept.filter((instance) =>
     fields.some((field) => isVersionPin(field) && field.name === versionKeyOf(instance)),
   );
-  const isUnchanged = runbook.cluster.isKubernetes
+  const isUnchanged = runbook.described.isKubernetes
     ? versionChanges.length === 0
     : from === to && pinned.length === 0;
   if (isUnchanged) return;
@@ -118,7 +118,7 @@ export const upgradePhase: Phase = (runbook) => {
     at: [after.version.at, ...versionChanges.map(({ at }) => at)],
   });
   // On TiUP the upgrade action has already recorded the new version.
-  if (runbook.cluster.isKubernetes) runbook.cluster = { ...runbook.cluster, version: to };
+  if (runbook.described.isKubernetes) runbook.described = { ...runbook.described, version: to };
 };
 
 /** Returns a risk if the upgrade changes where a store looks for its Raft log. */

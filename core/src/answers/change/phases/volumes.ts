@@ -91,7 +91,7 @@ export const volumesPhase: Phase = (runbook) => {
     // `limits.storage` is TiKV's capacity. TiKV reads it only when it starts, so a change needs a restart.
     const changesLimit = manifests.some(({ path }) => path.includes('limits'));
     // The operator restarts no Pod while stores are down, so during an outage that restart waits by itself.
-    const isOutage = outageNow(runbook.sides.today.description) !== undefined;
+    const isOutage = outageNow(runbook.sides.today.described) !== undefined;
     const restarts = addsVolumes || (changesLimit && !isOutage);
     const isDown = !restarts && (isOutage || instances.some(({ id }) => runbook.state.dead.has(id)));
     // Operator v2 updates the instances that are down first, and resizes their volumes by itself.
@@ -103,10 +103,10 @@ export const volumesPhase: Phase = (runbook) => {
           : growClaims(oldPods.set.instances, template, `${size}`),
     );
     const wantedBytes =
-      runbook.sides.wanted.description.stores.find(({ node }) => pods.set.instances.includes(node.id))?.store
+      runbook.sides.wanted.described.stores.find(({ node }) => pods.set.instances.includes(node.id))?.store
         .capacityBytes ?? 0;
     // Enlarge the stores of these Pods in the runbook's description of the cluster.
-    runbook.cluster = withFigures(runbook.cluster, ({ node, store }) => {
+    runbook.described = withFigures(runbook.described, ({ node, store }) => {
       const addedBytes = oldPods.set.instances.includes(node.id)
         ? Math.max(0, wantedBytes - store.capacityBytes)
         : 0;

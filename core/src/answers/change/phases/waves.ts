@@ -14,7 +14,7 @@ import { isReplacement, storesWithSuccessor } from './drain';
  */
 export function wavesOf(runbook: Runbook, instances: readonly Instance[]): (readonly Instance[])[] {
   const role = instances[0]?.role;
-  if (runbook.cluster.isKubernetes || (role !== 'tikv' && role !== 'pd')) return [instances];
+  if (runbook.described.isKubernetes || (role !== 'tikv' && role !== 'pd')) return [instances];
   const locationOf = role === 'tikv' ? separatingLocationOf(runbook) : undefined;
   const isOneWave =
     role === 'tikv' && (isReplacement(runbook, instances) || lackSuccessor(runbook, instances));
@@ -30,8 +30,8 @@ export function wavesOf(runbook: Runbook, instances: readonly Instance[]): (read
 }
 
 /** Returns true unless an instance is down or already leaving. */
-export function isUp({ state: { dead, cluster } }: Runbook, { id }: Instance): boolean {
-  return !dead.has(id) && cluster.stores.every(({ node, state }) => state === 'Up' || node.id !== id);
+export function isUp({ state: { dead, described } }: Runbook, { id }: Instance): boolean {
+  return !dead.has(id) && described.stores.every(({ node, state }) => state === 'Up' || node.id !== id);
 }
 
 /** Returns true for deployed stores whose copies PD would rather move among them than to the stores that stay. */
@@ -47,7 +47,7 @@ function lackSuccessor(runbook: Runbook, instances: readonly Instance[]): boolea
  * level, or under custom placement rules.
  */
 function separatingLocationOf({ sides: { today, wanted } }: Runbook): ((node: Node) => string) | undefined {
-  const descriptions = [today.description, wanted.description];
+  const descriptions = [today.described, wanted.described];
   const rules = descriptions
     .flatMap(({ classes }) => classes.flatMap((one) => one.rules))
     .filter((rule) => !isForTiflash(rule));
@@ -59,7 +59,7 @@ function separatingLocationOf({ sides: { today, wanted } }: Runbook): ((node: No
   )
     return undefined;
   const copies = Math.max(...rules.map(({ count }) => count));
-  const { levels, nodes } = today.description;
+  const { levels, nodes } = today.described;
   return levels
     .map(
       (_, depth) => (node: Node) =>

@@ -49,7 +49,7 @@ const certificateKeys: Readonly<Record<string, readonly string[]>> = {
 export const refuseManualCertificates: Phase = (runbook) => {
   const { before, settings, inherited } = runbook.difference;
   const [hadTls, hasTls] = [runbook.sides.today, runbook.sides.wanted].map(
-    ({ description }) => description.hasTls,
+    ({ described }) => described.hasTls,
   );
   if (hadTls && hasTls) return;
   // Look for a changed setting that would switch TLS on or off. `inherited` lists the changes that reach only new
@@ -64,7 +64,7 @@ export const refuseManualCertificates: Phase = (runbook) => {
   if (leftoverKey !== undefined) runbook.refuse(refusals.ownCertificates, leftoverKey);
   else if (tlsSetting !== undefined)
     runbook.refuse(
-      runbook.cluster.isKubernetes ? refusals.onPods : refusals.byHand,
+      runbook.described.isKubernetes ? refusals.onPods : refusals.byHand,
       tlsSetting.key,
       {},
       tlsSetting.at,

@@ -21,10 +21,13 @@ const messages = {
 };
 
 /** Returns true if the new TiKV stores are known to have less disk space than those that leave. */
-export function getsSmallerDisks({ difference, cluster }: Pick<Runbook, 'difference' | 'cluster'>): boolean {
+export function getsSmallerDisks({
+  difference,
+  described,
+}: Pick<Runbook, 'difference' | 'described'>): boolean {
   const [oldBytes = 0, newBytes = 0] = [difference.removed, difference.added].map((instances) => {
     const ids = new Set(instances.filter(isTiKV).map(({ id }) => id));
-    return sum(cluster.stores.map(({ node, store }) => (ids.has(node.id) ? store.capacityBytes : 0)));
+    return sum(described.stores.map(({ node, store }) => (ids.has(node.id) ? store.capacityBytes : 0)));
   });
   return newBytes < oldBytes;
 }
@@ -34,9 +37,9 @@ export function lackOfRoom(runbook: Runbook, ending: Ending): Message | undefine
   const leaving = runbook.difference.removed.filter(isTiKV);
   if (!isReplacement(runbook, leaving) || !knowsFill(ending)) return undefined;
   const { world, before } = ending.stage;
-  const lowSpaceRatio = diskLimitsOf(ending.cluster).lowSpace;
+  const lowSpaceRatio = diskLimitsOf(ending.described).lowSpace;
   const limit = printShare(lowSpaceRatio);
-  const stores = ending.cluster.stores.flatMap(({ node, disk }, index) =>
+  const stores = ending.described.stores.flatMap(({ node, disk }, index) =>
     node.role === 'tikv' ? { id: node.id, disk, index, usedBytes: world.figuresOf(index).usedBytes } : [],
   );
   const staying = stores.filter(({ id }) => leaving.every((old) => old.id !== id));

@@ -67,7 +67,7 @@ export function checkSharedMachines(runbook: Runbook, { read }: Checker): void {
     const { now, ...args } = shared;
     runbook.refuse(refusals.folder, now.host?.value ?? now.id, args, now.head);
   }
-  const cluster = read(storedText(state), state.cluster.version);
+  const cluster = read(storedText(state), state.described.version);
   if (cluster === undefined) return;
   const newStoreOn = new Map(pairs.map(({ now }) => [now.host?.value, now]));
   const budgets = idleMemoryBudgets(cluster, runbook.sides.wanted.plan).filter(({ scope }) =>

@@ -26,10 +26,10 @@ export function unrestoredNames(reached: ClusterState, old: ClusterState): strin
     ...differingObjectFields(reached, old),
     ...differingIn(({ pdSettings }) => pdSettings).filter((key) => old.pdSettings.get(key)),
     ...differingIn(({ sql }) => sql).filter((name) => old.sql.has(name) || !trackedOnceSet.test(name)),
-    ...(reached.cluster.rules === old.cluster.rules
+    ...(reached.described.rules === old.described.rules
       ? []
-      : differingIn(({ cluster }) => ruleTexts(cluster.rules))),
-    ...(reached.cluster.stores === old.cluster.stores
+      : differingIn(({ described }) => ruleTexts(described.rules))),
+    ...(reached.described.stores === old.described.stores
       ? []
       : [...differingIn(labelsOf), ...differingIn(weightsOf)]),
   ];
@@ -45,9 +45,9 @@ function serversOf({ topology: { servers, leaving } }: ClusterState): YamlValues
   return new Map([...servers.keys()].map((id) => [id, `${leaving.has(id)}`]));
 }
 
-function labelsOf({ cluster, topology }: ClusterState): YamlValues {
+function labelsOf({ described, topology }: ClusterState): YamlValues {
   return new Map(
-    cluster.stores
+    described.stores
       .filter(({ node }) => topology.servers.has(node.id))
       .map(({ node, store }) => [
         `${node.id} > ${labelsKey}`,
@@ -56,9 +56,9 @@ function labelsOf({ cluster, topology }: ClusterState): YamlValues {
   );
 }
 
-function weightsOf({ cluster, topology }: ClusterState): YamlValues {
+function weightsOf({ described, topology }: ClusterState): YamlValues {
   return new Map(
-    cluster.stores
+    described.stores
       .filter(({ node }) => topology.servers.has(node.id))
       .map(({ node, store }) => [`${node.id} > region_weight`, `${store.regionWeight}`]),
   );

@@ -30,7 +30,7 @@ export interface StepBack {
  */
 export function rollbackJudge(runbook: Runbook, checker: Checker): (back: StepBack) => Message | undefined {
   const readCluster = remembered((state: ClusterState) =>
-    checker.read(storedText(state), state.cluster.version),
+    checker.read(storedText(state), state.described.version),
   );
   const newFlaw = ({ to, old }: StepBack) => {
     const judge = stateJudge(runbook, checker);
@@ -63,7 +63,7 @@ function refusalsOf(
   const [before, after] = isEdit ? [readCluster(from), readCluster(to)] : [];
   const difference =
     before && after ? differenceOf(before, after) : nodesOnly(runbook.difference, currentIds, restoredIds);
-  const restored = withOnlyNodes(to.cluster, restoredIds);
+  const restored = withOnlyNodes(to.described, restoredIds);
   // The checks take a runbook, so build one with swapped sides and the rollback as its only step.
   const reversed = new Runbook(
     {
@@ -71,12 +71,12 @@ function refusalsOf(
       today: {
         ...sides.wanted,
         cluster: difference.before,
-        description: withOnlyNodes(from.cluster, currentIds),
+        described: withOnlyNodes(from.described, currentIds),
       },
       wanted: {
         ...sides.today,
         cluster: difference.after,
-        description: restored,
+        described: restored,
       },
       end: () => restored,
     },
@@ -86,14 +86,14 @@ function refusalsOf(
   const draft = { ...step, commands: step.rollback, operations };
   reversed.steps.push(draft);
   for (const phase of impossibilityChecks) phase(reversed);
-  const obstacle = obstacleTo(reversed, draft, from, new Set(reversed.sides.today.description.nodes));
+  const obstacle = obstacleTo(reversed, draft, from, new Set(reversed.sides.today.described.nodes));
   if (obstacle !== undefined) reversed.refuse(obstacle.kind, obstacle.subject, obstacle.args);
   return reversed.refusals;
 }
 
 /** Returns the ids of the nodes in the cluster after `count` steps. */
 function nodeIdsAfter({ sides, steps }: Runbook, count: number): Set<string> {
-  const ids = new Set(sides.today.description.nodes.map(({ id }) => id));
+  const ids = new Set(sides.today.described.nodes.map(({ id }) => id));
   for (const { joins, leaves } of steps.slice(0, count).flatMap(({ operations = [] }) => operations)) {
     for (const { id } of joins) ids.add(id);
     for (const { id } of leaves) ids.delete(id);
@@ -101,10 +101,10 @@ function nodeIdsAfter({ sides, steps }: Runbook, count: number): Set<string> {
   return ids;
 }
 
-function withOnlyNodes(cluster: Description, ids: ReadonlySet<string>): Description {
+function withOnlyNodes(described: Description, ids: ReadonlySet<string>): Description {
   return withStores(
-    { ...cluster, nodes: cluster.nodes.filter(({ id }) => ids.has(id)) },
-    cluster.stores.filter(({ node }) => ids.has(node.id)),
+    { ...described, nodes: described.nodes.filter(({ id }) => ids.has(id)) },
+    described.stores.filter(({ node }) => ids.has(node.id)),
   );
 }
 

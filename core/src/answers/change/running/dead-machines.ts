@@ -23,9 +23,9 @@ export interface DeadNodes {
   readonly doubtful: readonly Node[];
 }
 
-export function deadNodesOf({ cluster, description }: Side, { removed }: Difference): DeadNodes {
-  const { nodes, dumps } = description;
-  const confirmed = [...absentNodes(description).silent];
+export function deadNodesOf({ cluster, described }: Side, { removed }: Difference): DeadNodes {
+  const { nodes, dumps } = described;
+  const confirmed = [...absentNodes(described).silent];
   if (confirmed.length === 0) return { confirmed, presumed: [], doubtful: [] };
   // A node's state is known if an import or a dump covers its role.
   const isStateKnown = (node: Node) =>

@@ -117,7 +117,7 @@ export function obstacleTo(
   presentNodes: ReadonlySet<Node>,
 ): Obstacle | undefined {
   const { sides, difference, deadNodes } = runbook;
-  const { cluster } = runbook.state;
+  const { described } = runbook.state;
   const [restarts = [], joins = [], leaves = []] = (['nodes', 'joins', 'leaves'] as const).map((field) =>
     operations.flatMap((operation) => operation[field]),
   );
@@ -128,13 +128,13 @@ export function obstacleTo(
   // A node is doubtful if no dump shows its state and another node of its machine is down.
   const isDoubtful = ({ id }: Node) => deadNodes.doubtful.some((node) => node.id === id);
   const isOffline = ({ id }: Node) =>
-    sides.today.description.stores.some(({ node, state }) => node.id === id && state === 'Offline');
-  const isMarked = ({ id }: Node) => sides.today.description.assumedLeaving.includes(id);
-  const { maxReplicas, strictlyMatchLabel, locationLabels } = cluster.view.config.replication;
+    sides.today.described.stores.some(({ node, state }) => node.id === id && state === 'Offline');
+  const isMarked = ({ id }: Node) => sides.today.described.assumedLeaving.includes(id);
+  const { maxReplicas, strictlyMatchLabel, locationLabels } = described.view.config.replication;
   const reducesLiveCopies =
     hasRole('tikv', [...restarts, ...leaves]) ||
-    copiesUnder(mainRulesOf(cluster.rules)) < copiesUnder(mainRulesOf(before.cluster.rules)) ||
-    maxReplicas < before.cluster.view.config.replication.maxReplicas;
+    copiesUnder(mainRulesOf(described.rules)) < copiesUnder(mainRulesOf(before.described.rules)) ||
+    maxReplicas < before.described.view.config.replication.maxReplicas;
   // etcd accepts no new member while a member is down ("unhealthy cluster"). A dead member may always leave.
   const needsHealthyPd = hasRole('pd', [...restarts, ...joins, ...leaves.filter((node) => !isDead(node))]);
   const growsVolumes = difference.manifests.some(
@@ -156,7 +156,7 @@ export function obstacleTo(
   }
   // Too few TiKV are refused for the change as a whole. PD counts a store that is down, but none that is leaving.
   const isCounted = (node: Node) =>
-    sides.today.description.stores.every(
+    sides.today.described.stores.every(
       (one) => one.node.id !== node.id || (one.state !== 'Offline' && one.state !== 'Tombstone'),
     );
   const leavingTiflash = leaves.filter((node) => node.role === 'tiflash' && isCounted(node));
@@ -164,7 +164,7 @@ export function obstacleTo(
   const remaining = tikv + stayingNodes('tiflash', isCounted).length;
   if (
     leavingTiflash.length > 0 &&
-    refusesTiflashRemoval(remaining, cluster.view.config, profileOf(cluster.version))
+    refusesTiflashRemoval(remaining, described.view.config, profileOf(described.version))
   )
     return {
       kind: refusals.lastStores,
@@ -174,9 +174,9 @@ export function obstacleTo(
   // Refuse a restart if a store runs a newer version than today's file states. The exception is an upgrade, which sets
   // the version anyway. With TiUP, the exception begins once the upgrade step has copied the new binaries. On
   // Kubernetes it covers all steps, because TiDB Operator rolls the version out by itself.
-  const isUpgraded = cluster.isKubernetes
+  const isUpgraded = described.isKubernetes
     ? difference.manifests.some(({ what }) => what === 'version')
-    : cluster.version !== runbook.start.cluster.version;
+    : described.version !== runbook.start.described.version;
   const newerStore = restarts.length > 0 && !isUpgraded ? storeNewerThanFile(sides.today.cluster) : undefined;
   if (newerStore !== undefined)
     return {
@@ -186,10 +186,10 @@ export function obstacleTo(
     };
   // With `strictly-match-label`, check the labels of the joining stores. Pods are not checked, because a Pod gets its
   // labels from its Kubernetes Node.
-  const storesToCheck = strictlyMatchLabel && !cluster.isKubernetes ? joins.filter(holdsRegions) : [];
-  for (const { node, store } of cluster.stores) {
+  const storesToCheck = strictlyMatchLabel && !described.isKubernetes ? joins.filter(holdsRegions) : [];
+  for (const { node, store } of described.stores) {
     const keys = storesToCheck.includes(node)
-      ? refusedLabelKeys(node, store.labels, locationLabels, cluster.version)
+      ? refusedLabelKeys(node, store.labels, locationLabels, described.version)
       : [];
     if (keys.length > 0)
       return { kind: refusals.strictLabels, subject: node.id, args: { keys: keys.join(', ') } };

@@ -37,7 +37,7 @@ function startGrownStores(runbook: Runbook, down: readonly Node[]): void {
   const grown = down.filter(({ id }) =>
     runbook.difference.hardware.some(({ instance }) => instance.id === id),
   );
-  if (grown.length === 0 || runbook.cluster.isKubernetes) return;
+  if (grown.length === 0 || runbook.described.isKubernetes) return;
   // A rollback must not stop them again.
   const commands = [readOnly(bringBack(idsOf(grown)).commands)];
   runbook.add({ kind: startStep, args: { names: runbook.names(grown) }, commands });
@@ -62,7 +62,7 @@ function onlyAddsSpace({ difference }: Runbook, { at = [], operations = [] }: Wr
  */
 export const limitDuringOutage: Phase = (runbook) => {
   const { steps, sides } = runbook;
-  const outage = outageNow(sides.today.description);
+  const outage = outageNow(sides.today.described);
   const growing = steps.filter((step) => onlyAddsSpace(runbook, step));
   if (outage === undefined) return;
   if (growing.length === steps.length && runbook.refusals.length === 0)

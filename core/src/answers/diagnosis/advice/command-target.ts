@@ -28,9 +28,9 @@ export type CommandTarget = Pick<
 const tiupName = /(?:^|\/)clusters\/([^/]+)\/meta\.yaml$/;
 
 /** Returns the `CommandTarget` of the cluster after `domains` have failed. */
-export function commandTargetOf(cluster: Description, domains: readonly FailedDomain[]): CommandTarget {
-  const { nodes, kind, path, namespace, deployedAs } = cluster;
-  const downNodes = new Set([...domains.flatMap((domain) => domain.nodes), ...absentNodes(cluster).silent]);
+export function commandTargetOf(described: Description, domains: readonly FailedDomain[]): CommandTarget {
+  const { nodes, kind, path, namespace, deployedAs } = described;
+  const downNodes = new Set([...domains.flatMap((domain) => domain.nodes), ...absentNodes(described).silent]);
   // These nodes have no known location, so they may be in a failed domain.
   const possiblyDownNodes = new Set(domains.flatMap((domain) => domain.possibleNodes));
   const members = nodes.filter(({ role }) => role === 'pd');
@@ -42,19 +42,19 @@ export function commandTargetOf(cluster: Description, domains: readonly FailedDo
   const podNamespaces = new Map(nodes.flatMap((node) => (node.namespace ? [[node.id, node.namespace]] : [])));
   const isOperatorV2 = kind === 'operator-v2';
   return {
-    platform: cluster.isKubernetes ? 'kubernetes' : 'tiup',
+    platform: described.isKubernetes ? 'kubernetes' : 'tiup',
     ...(isOperatorV2 ? { operator: 'v2' } : {}),
     // `deployedAs` is the cluster's name in TiUP or Kubernetes, or empty if unknown.
-    cluster: cluster.isKubernetes || deployedAs !== '' ? deployedAs : (tiupName.exec(path)?.[1] ?? ''),
+    cluster: described.isKubernetes || deployedAs !== '' ? deployedAs : (tiupName.exec(path)?.[1] ?? ''),
     ...(namespace === undefined ? {} : { namespace }),
     ...(podNamespaces.size === 0 ? {} : { podNamespaces }),
-    hasTls: cluster.hasTls,
-    sshLogin: cluster.demand.subject.cluster.sshLogin,
-    version: cluster.isVersionAssumed ? '' : cluster.version,
+    hasTls: described.hasTls,
+    sshLogin: described.demand.subject.cluster.sshLogin,
+    version: described.isVersionAssumed ? '' : described.version,
     // TiDB Operator v2 generates a suffix for each Pod's name, so PD's address cannot be derived from the files.
     ...(livePd === undefined || isOperatorV2 ? {} : { pdAddress: livePd.id }),
     // On Kubernetes, clients connect through a Service, so a Pod's name is not a usable address.
-    ...(liveTidb === undefined || cluster.isKubernetes ? {} : { tidbAddress: liveTidb.id }),
+    ...(liveTidb === undefined || described.isKubernetes ? {} : { tidbAddress: liveTidb.id }),
     pdFailed: members.filter((member) => downNodes.has(member)).map(({ id }) => id),
   };
 }

@@ -15,7 +15,7 @@ import type { TroubleObstacle } from './trouble';
  * quorum.
  */
 export function obstaclesOfBlockedRegion(
-  cluster: Description,
+  described: Description,
   blocked: BlockedNeed,
 ): readonly TroubleObstacle[] {
   const { reason, rule, stores } = blocked;
@@ -26,11 +26,11 @@ export function obstaclesOfBlockedRegion(
       return [{ reason: 'limit-zero', stores: [], setting: 'replica-schedule-limit' }];
     case 'low-space':
       return lowSpaceObstacles(
-        cluster,
-        stores.flatMap(({ storeId }) => cluster.storeById.get(storeId)?.node.id ?? []),
+        described,
+        stores.flatMap(({ storeId }) => described.storeById.get(storeId)?.node.id ?? []),
       );
     case 'isolation':
-      return [isolationObstacle(cluster, rule)];
+      return [isolationObstacle(described, rule)];
     case 'label-constraint':
     // For the following reasons, every store that suits the rule already has a replica of the Region or is gone, so
     // another store is needed.
@@ -39,7 +39,7 @@ export function obstaclesOfBlockedRegion(
     case 'down':
     case 'disconnected':
     case 'removing':
-      return [storeShortageObstacle(cluster, rule)];
+      return [storeShortageObstacle(described, rule)];
     default:
       return [];
   }
@@ -54,12 +54,12 @@ function isolationObstacle({ view }: Description, rule: Rule | undefined): Troub
  * Returns the obstacle for a rule that finds too few stores. Labels are blamed only if the rule constrains a label
  * other than `engine`, because `engine` just chooses between TiKV and TiFlash.
  */
-function storeShortageObstacle(cluster: Description, rule: Rule | undefined): TroubleObstacle {
+function storeShortageObstacle(described: Description, rule: Rule | undefined): TroubleObstacle {
   const constraints = rule?.labelConstraints ?? [];
   const isOfTiflash = constraints.some(({ key, op, values }) => {
     return key === 'engine' && op === 'in' && values.includes('tiflash');
   });
-  const tiflash = isOfTiflash ? { tiflash: { nodes: upTiflashCount(cluster) } } : {};
+  const tiflash = isOfTiflash ? { tiflash: { nodes: upTiflashCount(described) } } : {};
   const asksForLabels = constraints.some(({ key }) => key !== 'engine');
   return rule !== undefined && asksForLabels
     ? { reason: 'label-constraint', stores: [], rule: ruleName(rule), ...tiflash }
@@ -68,13 +68,13 @@ function storeShortageObstacle(cluster: Description, rule: Rule | undefined): Tr
 
 /** Returns the obstacles for full disks. TiKV and TiFlash get separate obstacles, since each needs its own kind of node. */
 export function lowSpaceObstacles(
-  cluster: Description,
+  described: Description,
   stores: readonly string[],
 ): readonly TroubleObstacle[] {
   const tiflashIds = new Set(
-    cluster.stores.flatMap(({ node }) => (node.role === 'tiflash' ? [node.id] : [])),
+    described.stores.flatMap(({ node }) => (node.role === 'tiflash' ? [node.id] : [])),
   );
-  const fullOnlyByRatio = new Set(stores.filter((store) => hasRoomAtDefaultRatio(cluster, store)));
+  const fullOnlyByRatio = new Set(stores.filter((store) => hasRoomAtDefaultRatio(described, store)));
   const full = stores.filter((store) => !fullOnlyByRatio.has(store));
   const candidates = [
     { reason: 'low-space-ratio', stores: [...fullOnlyByRatio] } as const,
@@ -82,19 +82,19 @@ export function lowSpaceObstacles(
     {
       reason: 'low-space',
       stores: full.filter((store) => tiflashIds.has(store)),
-      tiflash: { nodes: upTiflashCount(cluster) },
+      tiflash: { nodes: upTiflashCount(described) },
     } as const,
   ];
   return candidates.filter((obstacle) => obstacle.stores.length > 0);
 }
 
 /** Returns true if a disk counts as full only because `low-space-ratio` is below PD's default. */
-function hasRoomAtDefaultRatio(cluster: Description, address: string): boolean {
-  const store = cluster.stores.find(({ node }) => node.id === address)?.store;
+function hasRoomAtDefaultRatio(described: Description, address: string): boolean {
+  const store = described.stores.find(({ node }) => node.id === address)?.store;
   return (
     store !== undefined &&
-    diskLimitsOf(cluster).lowSpace < defaultLowSpace &&
-    !takesNoReplicas(cluster, store, defaultLowSpace)
+    diskLimitsOf(described).lowSpace < defaultLowSpace &&
+    !takesNoReplicas(described, store, defaultLowSpace)
   );
 }
 
@@ -108,10 +108,10 @@ function upTiflashCount({ stores }: Description): number {
  * Returns none if the obstacle has no remedy.
  */
 export function obstaclesOfWhyObstacle(
-  cluster: Description,
+  described: Description,
   { code, rule, store, scheduler }: Unrendered<Obstacle>,
 ): readonly TroubleObstacle[] {
-  const placementRule = cluster.rules?.rules.find((candidate) => ruleName(candidate) === rule);
+  const placementRule = described.rules?.rules.find((candidate) => ruleName(candidate) === rule);
   if (code === 'halted' || code === 'rules-off' || code === 'merge-within-tables')
     return [{ reason: code, stores: [] }];
   if (code.endsWith('-limit-zero') || code === 'max-merge-region-size-zero') {
@@ -122,7 +122,7 @@ export function obstaclesOfWhyObstacle(
     return [{ reason: code, stores, setting: scheduler }];
   }
   if (code.endsWith('-weight-zero')) {
-    const pdStore = cluster.stores.find(({ node }) => node.id === store?.address)?.store;
+    const pdStore = described.stores.find(({ node }) => node.id === store?.address)?.store;
     if (pdStore === undefined) return [];
     // The remedy passes these arguments to `pd-ctl store weight`. A weight of 0 becomes 1.
     const weights = `${pdStore.id} ${pdStore.leaderWeight || 1} ${pdStore.regionWeight || 1}`;
@@ -133,15 +133,17 @@ export function obstaclesOfWhyObstacle(
   // An obstacle of space that names no store is about all TiKV.
   const fullStores = store
     ? stores
-    : cluster.stores.flatMap(({ node }) => (node.role === 'tikv' ? node.id : []));
+    : described.stores.flatMap(({ node }) => (node.role === 'tikv' ? node.id : []));
   if (code === 'disk-full') return [{ reason: code, stores: fullStores }];
   if (code === 'store-slow') {
-    const slow = store && cluster.view.store(store.id);
-    return [{ reason: slow && isSlowWithOthers(cluster.view, slow) ? 'slow-leaders' : 'slow-store', stores }];
+    const slow = store && described.view.store(store.id);
+    return [
+      { reason: slow && isSlowWithOthers(described.view, slow) ? 'slow-leaders' : 'slow-store', stores },
+    ];
   }
-  if (code === 'low-space') return lowSpaceObstacles(cluster, fullStores);
-  if (code === 'isolation-too-few') return [isolationObstacle(cluster, placementRule)];
+  if (code === 'low-space') return lowSpaceObstacles(described, fullStores);
+  if (code === 'isolation-too-few') return [isolationObstacle(described, placementRule)];
   return code === 'rule-no-store' || code === 'rule-too-few-stores'
-    ? [storeShortageObstacle(cluster, placementRule)]
+    ? [storeShortageObstacle(described, placementRule)]
     : [];
 }

@@ -25,20 +25,20 @@ export interface PodTrouble {
 
 /** Returns what a failure that lasts `forMs` means for the Pods. It is undefined on TiUP, and if nothing has failed. */
 export function podTroubleOf(
-  cluster: Description,
+  described: Description,
   domains: readonly FailedDomain[],
   forMs = Infinity,
 ): PodTrouble | undefined {
   // Kubernetes waits as long before it evicts the Pods of a lost Node.
   if (forMs <= failoverPeriodMs) return undefined;
   const outage =
-    (domains.length > 0 || cluster.nodes.some(({ isDown }) => isDown)) &&
-    outageOf(cluster, domains, domains.length === 0);
+    (domains.length > 0 || described.nodes.some(({ isDown }) => isDown)) &&
+    outageOf(described, domains, domains.length === 0);
   if (!outage) return undefined;
-  const written = cluster.demand.subject.cluster;
+  const written = described.demand.subject.cluster;
   const sets = (written.kubernetes?.podSets ?? []).flatMap((set) => {
     const pods = outage.of(set);
-    const failsOver = !isStore(set) || forMs > failoverPeriodMs + repairDelayMs(cluster);
+    const failsOver = !isStore(set) || forMs > failoverPeriodMs + repairDelayMs(described);
     const most = failsOver ? maxFailoverCountOf(written, set) : 0;
     return pods
       ? { failoverPods: Math.min(most, pods.lost), volume: volumeKindOf(set, written), ...pods }
@@ -47,7 +47,7 @@ export function podTroubleOf(
   return {
     lostZones: outage.zones,
     suspectedZones: outage.suspected,
-    hasUnnamedZones: cluster.hasUnnamedZones,
+    hasUnnamedZones: described.hasUnnamedZones,
     isOver: forMs < Infinity,
     sets,
   };
@@ -73,18 +73,18 @@ export function harmedByFailover({ sets, lostZones }: PodTrouble): PodTrouble['s
  * that gets the commands. The other live Pods of a role are only restarted, so they share one variable.
  */
 export function podVariablesOf(
-  cluster: Description,
+  described: Description,
   domains: readonly FailedDomain[],
   pdAddress: string | undefined,
 ): Map<string, string> {
   const idsIn = (some: readonly FailedDomain[]) =>
     new Set(some.flatMap(({ nodes }) => nodes.map(({ id }) => id)));
   const inZones = idsIn(domains.filter(coversZones));
-  const written = cluster.demand.subject.cluster;
+  const written = described.demand.subject.cluster;
   const variables = new Map<string, string>();
   if (inZones.size === 0 || written.kind !== 'tidbcluster') return variables;
   const certain = idsIn(domains.filter((domain) => !coversZones(domain)));
-  for (const { id, isDown } of cluster.nodes) if (isDown) certain.add(id);
+  for (const { id, isDown } of described.nodes) if (isDown) certain.add(id);
   const counts = new Map<string, number>();
   const numbered = (name: string) => `${name}_${counts.set(name, (counts.get(name) ?? 0) + 1).get(name)}`;
   const guessed = podsWithAssumedZone(written).filter(({ id }) => !certain.has(id));

@@ -37,7 +37,7 @@ export interface ReachedState
     ClusterTrouble,
     'noQuorumShare' | 'noCopyShare' | 'missingCopyShare' | 'obstacles' | 'canFallBackToTikv'
   > {
-  readonly cluster: Description;
+  readonly described: Description;
   /** The failure domains that failed. */
   readonly domains: readonly FailedDomain[];
   readonly service: Pick<Service, 'pd' | 'tidb' | 'tidbUnknown'>;
@@ -65,7 +65,7 @@ export function nextStepsFrom(reached: ReachedState): readonly Unrendered<NextSt
 
 export function clusterTroubleOf(reached: ReachedState): ClusterTrouble {
   const {
-    cluster,
+    described,
     domains,
     service,
     noQuorumShare,
@@ -77,38 +77,38 @@ export function clusterTroubleOf(reached: ReachedState): ClusterTrouble {
   } = reached;
   // If Regions have no quorum, `about` is dropped, because a recovery must name every lost store.
   const stores: readonly TroubledStore[] = [
-    ...troubledStores(noQuorumShare > 0 ? { cluster, domains } : reached),
+    ...troubledStores(noQuorumShare > 0 ? { described, domains } : reached),
     ...removed.map((id) => ({ address: `store ${id}`, id, state: 'Down' as const, isRemoved: true })),
   ];
-  const target = commandTargetOf(cluster, domains);
+  const target = commandTargetOf(described, domains);
   return {
     ...target,
-    pods: podTroubleOf(cluster, ended?.domains ?? domains, ended?.forMs),
+    pods: podTroubleOf(described, ended?.domains ?? domains, ended?.forMs),
     podVariables: podVariablesOf(
-      cluster,
+      described,
       domains,
       service.pd === 'lost' ? survivingPdMember(target) : target.pdAddress,
     ),
     ...reached.hindsight,
     ...survivorsOf(reached),
-    volumes: volumeKindsByPod(cluster.demand.subject.cluster),
+    volumes: volumeKindsByPod(described.demand.subject.cluster),
     wideDomains: wideDomains(domains),
     zonesOf: (addresses) =>
       zonesOf(
-        cluster,
-        cluster.nodes.filter(({ id }) => addresses.includes(id)),
+        described,
+        described.nodes.filter(({ id }) => addresses.includes(id)),
       ),
     pd: service.pd,
     ...(domains.some(({ likely }) => likely) && {
-      likelyPd: serviceWithout(cluster, domains.map(asLikely)).pd,
+      likelyPd: serviceWithout(described, domains.map(asLikely)).pd,
     }),
     canFallBackToTikv: reached.canFallBackToTikv,
     tidbLost: service.tidb === 0 && service.tidbUnknown === undefined,
     stores,
-    fullStores: fullStoresOf(cluster, stores),
+    fullStores: fullStoresOf(described, stores),
     noQuorumShare,
     notForQuorum: [
-      ...cluster.nodes.filter(({ role }) => role === 'tiflash'),
+      ...described.nodes.filter(({ role }) => role === 'tiflash'),
       ...(reached.canStayDown ?? []),
     ].map(({ id }) => id),
     noCopyShare,
@@ -117,12 +117,12 @@ export function clusterTroubleOf(reached: ReachedState): ClusterTrouble {
   };
 }
 
-function fullStoresOf(cluster: Description, troubled: readonly TroubledStore[]): string[] {
-  const full = reportedFullStores(cluster).filter(({ id }) =>
+function fullStoresOf(described: Description, troubled: readonly TroubledStore[]): string[] {
+  const full = reportedFullStores(described).filter(({ id }) =>
     troubled.every(({ address, isEmptied }) => address !== id || !isEmptied),
   );
   const isDown = (node: Node) =>
-    absentNodes(cluster).silent.has(node) && troubled.some(({ address }) => address === node.id);
+    absentNodes(described).silent.has(node) && troubled.some(({ address }) => address === node.id);
   return full.some(isDown) ? full.map(({ id }) => id) : [];
 }
 
@@ -131,32 +131,32 @@ function fullStoresOf(cluster: Description, troubled: readonly TroubledStore[]):
  * rules and for DR auto-sync.
  */
 function survivorsOf({
-  cluster,
+  described,
   domains,
   noQuorumShare,
   hindsight,
 }: ReachedState): Pick<ClusterTrouble, 'liveNodes' | 'deadNodes' | 'siteRules' | 'isDrSiteLost'> {
-  const silent = silentStores({ stores: troubledStores({ cluster, domains }) });
+  const silent = silentStores({ stores: troubledStores({ described, domains }) });
   const unreachableIds = new Set([
     ...domains.flatMap(({ nodes }) => nodes).map(({ id }) => id),
-    ...cluster.nodes.flatMap((node) => (node.isDown && !holdsRegions(node) ? node.id : [])),
+    ...described.nodes.flatMap((node) => (node.isDown && !holdsRegions(node) ? node.id : [])),
     ...silent.map(({ address }) => address),
   ]);
   // `isListed` is false for a store that is known to PD but missing from the topology.
   const removedNodes = new Set(
-    cluster.stores.flatMap(({ node, state, isListed }) =>
+    described.stores.flatMap(({ node, state, isListed }) =>
       state === 'Tombstone' || (!isListed && unreachableIds.has(node.id)) ? node : [],
     ),
   );
-  const nodes = cluster.nodes.filter((node) => !removedNodes.has(node));
-  const liveTikv = cluster.stores.flatMap(({ node, store }) =>
+  const nodes = described.nodes.filter((node) => !removedNodes.has(node));
+  const liveTikv = described.stores.flatMap(({ node, store }) =>
     node.role === 'tikv' && !unreachableIds.has(node.id) && !removedNodes.has(node) ? store : [],
   );
-  const drLabelKey = cluster.requests.drAutoSync?.labelKey;
+  const drLabelKey = described.requests.drAutoSync?.labelKey;
   return {
     liveNodes: nodes.filter(({ id }) => !unreachableIds.has(id)),
     deadNodes: nodes.filter(({ id }) => unreachableIds.has(id)),
-    siteRules: noQuorumShare > 0 || hindsight?.isRecovered ? siteRules(cluster.rules, liveTikv) : undefined,
+    siteRules: noQuorumShare > 0 || hindsight?.isRecovered ? siteRules(described.rules, liveTikv) : undefined,
     isDrSiteLost:
       drLabelKey !== undefined && new Set(liveTikv.map((store) => labelValue(store, drLabelKey))).size === 1,
   };
@@ -164,14 +164,14 @@ function survivorsOf({
 
 /** Returns the stores that failed, and the stores that a dump shows as down or leaving. */
 function troubledStores({
-  cluster,
+  described,
   domains,
   about,
-}: Pick<ReachedState, 'cluster' | 'domains' | 'about'>): readonly TroubledStore[] {
+}: Pick<ReachedState, 'described' | 'domains' | 'about'>): readonly TroubledStore[] {
   const failedNodes = new Set(domains.flatMap(({ nodes }) => nodes));
-  const { nowMs } = cluster.view;
-  return cluster.stores.flatMap((described): TroubledStore[] => {
-    const { node, store, state, hasPdId, isListed } = described;
+  const { nowMs } = described.view;
+  return described.stores.flatMap((describedStore): TroubledStore[] => {
+    const { node, store, state, hasPdId, isListed } = describedStore;
     const currentState = failedNodes.has(node) ? 'Down' : state;
     if (currentState === 'Up' || currentState === 'Tombstone' || about?.has(store.id) === false) return [];
     return [
@@ -183,8 +183,8 @@ function troubledStores({
         ...(currentState === 'Offline' && isDisconnected(store, nowMs) ? { isSilent: true } : {}),
         ...(isListed ? {} : { isForgotten: true }),
         ...(state === 'Down' &&
-        isCountedEmpty(cluster, described) &&
-        !overflowedZoneOf(cluster)?.nodes.includes(node)
+        isCountedEmpty(described, describedStore) &&
+        !overflowedZoneOf(described)?.nodes.includes(node)
           ? { isEmptied: true }
           : {}),
       },
@@ -197,18 +197,18 @@ function troubledStores({
  * for a failover Pod.
  */
 function refineStoreShortage(
-  { cluster, domains }: ReachedState,
+  { described, domains }: ReachedState,
   unwellStores: readonly TroubledStore[],
   obstacle: TroubleObstacle,
 ): TroubleObstacle | [] {
   if (obstacle.reason !== 'too-few-stores') return obstacle;
   const { tiflash } = obstacle;
   const role = tiflash === undefined ? 'tikv' : 'tiflash';
-  const idsOfRole = new Set(cluster.stores.flatMap(({ node }) => (node.role === role ? [node.id] : [])));
+  const idsOfRole = new Set(described.stores.flatMap(({ node }) => (node.role === role ? [node.id] : [])));
   const stores = unwellStores.filter(({ address }) => idsOfRole.has(address));
   const failed = failedStores({ stores }).map(({ address }) => address);
   if (failed.length > 0) {
-    const failover = tiflash === undefined && storeFailoverOf(cluster, domains, failed.length);
+    const failover = tiflash === undefined && storeFailoverOf(described, domains, failed.length);
     // The advice on scheduling says what Pending failover Pods need.
     if (failover === 'pending') return [];
     return failover ? { reason: 'failover-room', stores: failed } : obstacle;

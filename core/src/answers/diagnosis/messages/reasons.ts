@@ -45,7 +45,7 @@ export function reasonMessage(blocked: BlockedNeed, explainer: Explainer): Messa
     });
   // `fitting-have-one` means that every store that matches the rule already has a replica of the Region.
   if (rule !== undefined && (reason === 'label-constraint' || reason === 'fitting-have-one')) {
-    const allStores = explainer.cluster.view.stores;
+    const allStores = explainer.described.view.stores;
     const matchingCount = allStores.filter((store) =>
       matchesConstraints(store, rule.labelConstraints),
     ).length;

@@ -6,14 +6,14 @@ import type { Description } from '../../../model/description/describe';
 import type { NodesByRole } from '../../../model/description/failures/nodes-by-role';
 
 interface Stores {
-  readonly cluster: Description;
+  readonly described: Description;
   readonly byRole: NodesByRole;
   readonly down: ReadonlySet<number>;
 }
 
-const emptiedOf = remembered(({ cluster, byRole, down }: Stores) =>
+const emptiedOf = remembered(({ described, byRole, down }: Stores) =>
   [...down].filter((index) =>
-    cluster.stores.some((store) => store.node === byRole.stores[index] && isCountedEmpty(cluster, store)),
+    described.stores.some((store) => store.node === byRole.stores[index] && isCountedEmpty(described, store)),
   ),
 );
 

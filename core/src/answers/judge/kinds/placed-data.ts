@@ -15,25 +15,25 @@ import { modelUnder, type SurvivalModel } from '../model';
 import { copiesByGroup } from './copies-by-group';
 
 /** Returns where PD puts a cluster's data, or undefined if the files do not tell. */
-export function placedDataOf(cluster: Description): PlacedData | undefined {
-  const models = modelsToJudge(cluster, 'sample');
+export function placedDataOf(described: Description): PlacedData | undefined {
+  const models = modelsToJudge(described, 'sample');
   return models && placedDataIn(models);
 }
 
 /** Works like `placedDataOf`, for models that exist already. */
 export const placedDataIn = remembered((models: Models): PlacedData | undefined => {
   const [main] = models;
-  const { cluster } = main;
+  const { described } = main;
   if (main.labelsUnknown || main.placed === 0) return undefined;
   // A dump has one model for all classes.
-  const dataClasses = survivalClasses(cluster);
+  const dataClasses = survivalClasses(described);
   const ofClasses = main.copysets ? dataClasses.map((dataClass) => modelUnder(main, dataClass)) : models;
   const indexOf = (rules: readonly Rule[]) =>
     ofClasses.findIndex(({ dataClass }) => tikvRulesKey(dataClass) === tikvRulesKey({ rules }));
   // Data whose rules PD refuses stays under those of the main class.
   const refusedShare = sum(dataClasses.map(({ rules, share }) => (indexOf(rules) < 0 ? share : 0)));
   const hasTiflash = ({ dataClass }: SurvivalModel) =>
-    [...dataClass.classIndexes].some((index) => cluster.classes[index]?.rules.some(isForTiflash));
+    [...dataClass.classIndexes].some((index) => described.classes[index]?.rules.some(isForTiflash));
   const isTiflashKnown = ofClasses.some(hasTiflash);
   const placedClassOf = (model: SurvivalModel): PlacedClass => ({
     share: model.dataClass.share + (model === main ? refusedShare : 0),
@@ -42,7 +42,7 @@ export const placedDataIn = remembered((models: Models): PlacedData | undefined 
     kindsBy: (groupOf) => kindsOf(model, groupOf),
   });
   const classes = ofClasses.map(placedClassOf);
-  const rules = schemaRulesOf(cluster);
+  const rules = schemaRulesOf(described);
   const known = classes[indexOf(rules)];
   if (known !== undefined) return { classes, schema: known };
   const own = modelUnder(main, { names: [], rules, classIndexes: new Set(), share: 0 });

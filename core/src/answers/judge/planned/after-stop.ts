@@ -82,10 +82,10 @@ export function afterStop(
   down: ReadonlySet<Node>,
 ): AfterStop {
   const [main] = models;
-  const { cluster } = main;
+  const { described } = main;
   const lag = lagOf(main);
   const behindShare = lag?.offlineWithout(domain.stores) ?? 0;
-  const staysInSync = syncTestOf(cluster);
+  const staysInSync = syncTestOf(described);
   const { returning = new Set<Node>() } = domain;
   const roles = new Set<string>(stopped.nodes.map(({ role }) => role));
   const hasCompanion = ['ticdc', 'monitoring', 'alertmanager'].some((role) => roles.has(role));
@@ -100,7 +100,7 @@ export function afterStop(
       leavesSync: staysInSync !== undefined && !staysInSync((node) => returning.has(node) || down.has(node)),
       pinsLeaders: models.some((model) => pinsLeaders(model, domain)),
       companions: hasCompanion
-        ? companionLosses(cluster.nodes, [off()], true).filter(({ role }) => roles.has(role))
+        ? companionLosses(described.nodes, [off()], true).filter(({ role }) => roles.has(role))
         : [],
     },
     lazyFields({
@@ -153,9 +153,9 @@ const leadingPartsOf = remembered(({ ruleParts }: SurvivalModel) =>
 
 /** Returns the busiest CPU among the roles whose use rises. */
 function cpuDuring(model: SurvivalModel, domain: FailureDomain): Wave['cpu'] {
-  const { cluster } = model;
-  const before = hardUsagesWithout(cluster, nodesLost(model, []).lost);
-  const [busiest] = hardUsagesWithout(cluster, nodesLost(model, [domain]).lost, domain.returning)
+  const { described } = model;
+  const before = hardUsagesWithout(described, nodesLost(model, []).lost);
+  const [busiest] = hardUsagesWithout(described, nodesLost(model, [domain]).lost, domain.returning)
     .flatMap(({ component, resource, use }) => {
       const same = before.find((one) => one.component === component && one.resource === resource);
       return resource === 'cpu' && same && use > same.use + 1e-6 ? { component, use, before: same.use } : [];
@@ -166,7 +166,7 @@ function cpuDuring(model: SurvivalModel, domain: FailureDomain): Wave['cpu'] {
       role: roleOf(busiest.component),
       at: busiest.use,
       before: busiest.before,
-      ...(guessedLoadIn(cluster, 'cpu', busiest.component) && { isGuess: true }),
+      ...(guessedLoadIn(described, 'cpu', busiest.component) && { isGuess: true }),
     }
   );
 }

@@ -19,8 +19,8 @@ export interface Lag {
  * Returns undefined unless saved Regions show such a peer. It cannot acknowledge a write, so it does not count for a
  * majority. Source: tikv/tikv components/raftstore/src/store/peer.rs, collect_pending_peers.
  */
-export const lagOf = remembered(({ cluster, byRole, down }: SurvivalModel): Lag | undefined => {
-  const { regions, storeById, data } = cluster;
+export const lagOf = remembered(({ described, byRole, down }: SurvivalModel): Lag | undefined => {
+  const { regions, storeById, data } = described;
   if (regions === undefined) return undefined;
   const indexes = new Map(byRole.stores.map((node, index) => [node, index]));
   const [withLag, withoutLag] = [new CopysetBuilder(), new CopysetBuilder()];
@@ -57,10 +57,10 @@ export const lagOf = remembered(({ cluster, byRole, down }: SurvivalModel): Lag 
  * Returns the indexes of the running stores that may be behind, although no saved Regions show where. Since v7.1.6, a store
  * reports that it is busy until it has applied its log after a start.
  */
-export const suspectStoresOf = remembered(({ cluster, byRole, down }: SurvivalModel): readonly number[] => {
-  const suspects = cluster.stores.filter(({ reported }) => {
+export const suspectStoresOf = remembered(({ described, byRole, down }: SurvivalModel): readonly number[] => {
+  const suspects = described.stores.filter(({ reported }) => {
     const { isBusy, pendingPeers = 0 } = reported?.status ?? {};
-    return isBusy || (pendingPeers > 0 && !cluster.regions?.isWhole);
+    return isBusy || (pendingPeers > 0 && !described.regions?.isWhole);
   });
   return membersAmong(
     byRole,

@@ -32,7 +32,7 @@ export const syncTestOf = remembered(({ requests, view, rules: ruleSet, storeByI
 });
 
 /** Returns whether the state stays `sync` after the loss of any one store. It is undefined as for `syncTestOf`. */
-export function staysSynchronous(cluster: Description): boolean | undefined {
-  const staysInSync = syncTestOf(cluster);
-  return staysInSync && cluster.stores.every((lost) => staysInSync((node) => node === lost.node));
+export function staysSynchronous(described: Description): boolean | undefined {
+  const staysInSync = syncTestOf(described);
+  return staysInSync && described.stores.every((lost) => staysInSync((node) => node === lost.node));
 }

@@ -69,8 +69,8 @@ function longerDownTime(fromMs: number, toMs: number): Precaution {
 }
 
 /** `spec.paused` covers every component, and has one former value. Source: TiDB Operator, pkg/manager/member. */
-function pausedOperator({ cluster }: Work): Precaution {
-  const objects = manifestsOf(cluster.source.cluster).filter(
+function pausedOperator({ described }: Work): Precaution {
+  const objects = manifestsOf(described.source.cluster).filter(
     ({ kind, sets }) => kind === 'tidbcluster' && !sets.some(isPaused),
   );
   const patches = (access: ClusterAccess, paused: true | null) =>

@@ -17,20 +17,20 @@ export interface Reach {
   readonly without: (stopped: readonly Node[]) => ClusterAccess;
 }
 
-export function reachOf({ cluster, down }: Work): Reach {
-  const written = cluster.source.cluster;
+export function reachOf({ described, down }: Work): Reach {
+  const written = described.source.cluster;
   const instances = new Map(written.instances.map((instance) => [instance.id, instance]));
-  const { pdAddress: _, ...target } = commandTargetOf(cluster, []);
+  const { pdAddress: _, ...target } = commandTargetOf(described, []);
   // TiDB Operator 2 gives each Pod a random name, which only a list of the Pods shows.
   const isV2 = target.operator === 'v2';
   const listedName = (id: string) => (isV2 ? written.kubernetes?.listedPods?.get(id)?.name : undefined);
   const named = (node: Node): NamedNode => {
     const instance = instances.get(node.id);
-    if (instance !== undefined && !cluster.isKubernetes) return namedInstance(instance);
+    if (instance !== undefined && !described.isKubernetes) return namedInstance(instance);
     const id = listedName(node.id) ?? node.id;
     return { id, role: node.role, inPd: id, holdsRegions: holdsRegions(node) };
   };
-  const unnamed = isV2 ? cluster.nodes.filter(({ id }) => listedName(id) === undefined) : [];
+  const unnamed = isV2 ? described.nodes.filter(({ id }) => listedName(id) === undefined) : [];
   const manifests = manifestsOf(written);
   const base: ClusterAccess = {
     ...target,
@@ -49,7 +49,7 @@ export function reachOf({ cluster, down }: Work): Reach {
   const through = remembered(
     (member: Node): ClusterAccess => ({ ...anyMember, pdAddress: named(member).id }),
   );
-  const members = cluster.nodes.filter((node) => node.role === 'pd' && !down.has(node));
+  const members = described.nodes.filter((node) => node.role === 'pd' && !down.has(node));
   return {
     named,
     without: (stopped) => {

@@ -177,12 +177,12 @@ function startStep({ machines, stop, access, nodes }: Wave, skipsSync: boolean):
 }
 
 function draftsOf(work: Work): Draft[][] {
-  const { cluster, down, forMs } = work;
+  const { described, down, forMs } = work;
   const reach = reachOf(work);
   const precautions = precautionsFor(work);
-  const volumes = volumeKindsByPod(cluster.source.cluster);
-  const awaitsSync = canAwaitSync(cluster, [...down]);
-  const skipsSync = cluster.requests.drAutoSync !== undefined && !awaitsSync;
+  const volumes = volumeKindsByPod(described.source.cluster);
+  const awaitsSync = canAwaitSync(described, [...down]);
+  const skipsSync = described.requests.drAutoSync !== undefined && !awaitsSync;
   const waves = work.waves.map((wave) => waveOf(wave, reach, awaitsSync));
   return waves.map((wave, index) => {
     const { access } = wave;

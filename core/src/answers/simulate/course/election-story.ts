@@ -32,7 +32,7 @@ export function electionStory(
   up: readonly number[],
   untilMs: number,
 ): { readonly endsMs: number; readonly entries: readonly Unrendered<RegionLogEntry>[] } | undefined {
-  const { raftstore: settings, requests } = script.cluster;
+  const { raftstore: settings, requests } = script.described;
   const lastMs = gaps.all.reduce(
     (last, gap) => (gap.fromMs === fromMs && gap.hasKeptQuorum ? Math.max(last, gap.toMs) : last),
     0,
@@ -45,12 +45,12 @@ export function electionStory(
     survivors: up.length,
     how: loss,
     hang,
-    latencyMs: electionMessageMs(script.cluster.network),
+    latencyMs: electionMessageMs(script.described.network),
   };
   const election = oneElection(question, script.seed + fromMs, Math.min(lastMs, untilMs - 1) - fromMs);
   if (election === undefined) return undefined;
   const isWinner = (id: number) => Number(id === region.leader?.storeId);
-  const names = up.toSorted((a, b) => isWinner(b) - isWinner(a)).map((id) => storeName(script.cluster, id));
+  const names = up.toSorted((a, b) => isWinner(b) - isWinner(a)).map((id) => storeName(script.described, id));
   const nameOf = (survivor: number) => names[survivor] ?? '';
   const { campaigns, votes, ms } = election;
   const asked = campaigns.map((campaign): Unrendered<RegionLogEntry> => {

@@ -53,7 +53,7 @@ export function waitEntries({ stage }: SimulationRun, states: readonly RegionSta
     if (what !== 'down' || step.kind !== 'fail') return [];
     const down = states.findLast((state) => state.tMs <= tMs)?.down ?? [];
     const names = nodesIn(step.domains).flatMap(
-      ({ id }) => (down.includes(id) && storeNames(stage.script.cluster).get(id)?.name) || [],
+      ({ id }) => (down.includes(id) && storeNames(stage.script.described).get(id)?.name) || [],
     );
     const text = message(messages.stopsWaiting, { stores: listOf(names) });
     const setting = { component: 'pd', key: 'schedule.max-store-down-time' } as const;
@@ -63,18 +63,18 @@ export function waitEntries({ stage }: SimulationRun, states: readonly RegionSta
 
 /** Words a change of the voters, or returns undefined if they stay the same. */
 export function moveMessage(
-  { script: { cluster } }: Stage,
+  { script: { described } }: Stage,
   before: Region,
   { region, operator }: RegionChange,
 ): Message | undefined {
   const [from, to] = [voterStores(before), voterStores(region)];
   const [sourceId, targetId] = [from.find((id) => !to.includes(id)), to.find((id) => !from.includes(id))];
-  const source = sourceId === undefined ? '' : storeName(cluster, sourceId);
+  const source = sourceId === undefined ? '' : storeName(described, sourceId);
   if (targetId === undefined) return source === '' ? undefined : message(messages.removes, { source });
-  const args = { source, target: storeName(cluster, targetId) };
+  const args = { source, target: storeName(described, targetId) };
   if (operator?.view === undefined) return message(source === '' ? messages.adds : messages.balances, args);
-  const doubt = cluster.openIsolation.length > 0 ? [message(openIsolation)] : [];
-  const reasons = reasonsFor(operator.view, region, targetId, cluster.unknownLabels.length > 0);
+  const doubt = described.openIsolation.length > 0 ? [message(openIsolation)] : [];
+  const reasons = reasonsFor(operator.view, region, targetId, described.unknownLabels.length > 0);
   return paragraph([message(source === '' ? messages.adds : messages.replaces, args), ...reasons, ...doubt]);
 }
 
@@ -129,7 +129,7 @@ export function blockedEntries(
   if (!pd.hasMajority || region.leader === null)
     return [{ tMs: afterMs, by: 'pd', text: message(plainReasons[pd.hasMajority ? 'no-leader' : 'no-pd']) }];
   // The world's version of the Region also has the peers that its leader reports as down.
-  return missingCopyObstacles(pd.cluster, world, [world.regions[region.id - 1] ?? region]).map(
+  return missingCopyObstacles(pd.described, world, [world.regions[region.id - 1] ?? region]).map(
     ({ reason, sentence }) => {
       const key = blockingKeys[reason];
       // The disks are full only when the repair of the other Regions has ended.

@@ -45,7 +45,7 @@ export const storeNames = remembered(
 );
 
 /** Returns the name of the store with PD's id `storeId`. */
-export function storeName(cluster: Description, storeId: number): string {
-  const id = cluster.storeById.get(storeId)?.node.id ?? String(storeId);
-  return storeNames(cluster).get(id)?.name ?? id;
+export function storeName(described: Description, storeId: number): string {
+  const id = described.storeById.get(storeId)?.node.id ?? String(storeId);
+  return storeNames(described).get(id)?.name ?? id;
 }

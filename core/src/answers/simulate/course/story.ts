@@ -219,7 +219,8 @@ class Replay {
   private keepState(tMs: number): void {
     const { leader, down, states } = this;
     const voters = voterStores(this.region);
-    const addressOf = (id: number) => this.run.stage.script.cluster.storeById.get(id)?.node.id ?? String(id);
+    const addressOf = (id: number) =>
+      this.run.stage.script.described.storeById.get(id)?.node.id ?? String(id);
     const withoutLeader = this.election ? 'electing' : this.isLost ? 'lost' : 'offline';
     if (states.at(-1)?.tMs === tMs) states.pop();
     states.push({
@@ -237,6 +238,6 @@ class Replay {
   }
 
   private names(ids: readonly number[]) {
-    return listOf(ids.toSorted((a, b) => a - b).map((id) => storeName(this.run.stage.script.cluster, id)));
+    return listOf(ids.toSorted((a, b) => a - b).map((id) => storeName(this.run.stage.script.described, id)));
   }
 }

@@ -31,11 +31,11 @@ export interface Analytics {
 }
 
 /** Returns what happens in one period. It is undefined if all TiFlash nodes serve, or if the effect is unknown. */
-export function analyticsDuring(cluster: Description, period: Period): Analytics | undefined {
+export function analyticsDuring(described: Description, period: Period): Analytics | undefined {
   const nodes = period.members.filter(({ role }) => role === 'tiflash');
   const lost = nodes.filter((node) => !period.serving.includes(node));
-  const state = tiflashDuring(cluster, period);
-  if (state === 'fails' && tiflashDuring(cluster, { ...period, reach: undefined }) !== 'fails')
+  const state = tiflashDuring(described, period);
+  if (state === 'fails' && tiflashDuring(described, { ...period, reach: undefined }) !== 'fails')
     return { fails: true, sentence: message(messages.behindCut) };
   if (state === 'unknown' || lost.length === 0) return undefined;
   const compute = nodes.filter(({ tiflashMode }) => tiflashMode === 'compute');

@@ -70,7 +70,7 @@ export function cutResultOf(ending: Ending, trustsGuess = false): Unrendered<Cut
   const [busyDetour] = [...reaches].flatMap((one) => busyDetourOf(script.start, one) ?? []);
   const repair = cutRepairOf(ending);
   return {
-    title: cutTitle(failures, script.cluster.nodes),
+    title: cutTitle(failures, script.described.nodes),
     links: [...new Set(lasting.flatMap(({ failure }) => failure.links?.map(linkName) ?? []))],
     domains: last.domains.map(({ path }) => path),
     cutOff: [...reach.situation.cutOff],

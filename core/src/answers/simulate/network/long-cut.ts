@@ -30,16 +30,17 @@ const messages = {
 
 /** Returns what PD starts to do, or undefined unless a cut outlasts its waiting time. */
 export function cutRepairOf(ending: Ending): Unrendered<CutRepair> | undefined {
-  const { stage, cluster } = ending;
-  const long = longCutIn(stage.periods, repairDelayMs(cluster));
+  const { stage, described } = ending;
+  const long = longCutIn(stage.periods, repairDelayMs(described));
   if (long === undefined) return waitOfCutOffStores(ending);
-  if (long.reach.leading.length === 0 || repairStop(cluster)) return undefined;
+  if (long.reach.leading.length === 0 || repairStop(described)) return undefined;
   const { reach, startsMs } = long;
   const seatsThatMiss = ({ leading, unheardBy }: Reach) =>
     leading.filter((seat) => unheardBy(seat).length > 0).length;
   const count = seatsThatMiss(reach);
   // Under DR auto-sync, writes stay blocked for as long as PD hears the DR centre.
-  const canPrevent = cluster.requests.drAutoSync === undefined && seatsThatMiss(withForwarding(reach)) === 0;
+  const canPrevent =
+    described.requests.drAutoSync === undefined && seatsThatMiss(withForwarding(reach)) === 0;
   if (count === 0) return { startsMs: null, isCertain: true, sentence: message(messages.heard) };
   return {
     startsMs,
@@ -54,14 +55,15 @@ export function cutRepairOf(ending: Ending): Unrendered<CutRepair> | undefined {
 /** Covers stores that were cut off from all others, became Down, and returned before PD had rebuilt any replica. */
 function waitOfCutOffStores({
   stage,
-  cluster,
+  described,
   healsMs,
   worstPeriod,
 }: Ending): Unrendered<CutRepair> | undefined {
   const down = stage.events.find(({ what }) => what === 'down');
   const period = down && stage.periods.findLast(({ tMs }) => tMs <= down.tMs);
   if (!down || !period?.reach || healsMs === undefined || stage.ledger.repairs.length > 0) return undefined;
-  if (worstPeriod.noQuorum > 0 || period.reach.leading.length === 0 || repairStop(cluster)) return undefined;
+  if (worstPeriod.noQuorum > 0 || period.reach.leading.length === 0 || repairStop(described))
+    return undefined;
   const sentence = message(messages.noTarget, { time: printDuration(down.tMs) });
   return { startsMs: null, isCertain: true, sentence };
 }

@@ -46,10 +46,10 @@ const messages = {
 } as const;
 
 /** Returns true if a cut takes the majority from PD or from some Regions, so that it returns with the link. */
-export function dividesMajority({ cluster, lastPeriod: { reach, members, domains } }: Ending): boolean {
+export function dividesMajority({ described, lastPeriod: { reach, members, domains } }: Ending): boolean {
   if (reach === undefined || reach.situation.cuts.length === 0) return false;
   if (reach.offline > 0 && reach.network.regions.length > 0) return true;
-  return reach.seats.length === 0 && serviceWithout({ ...cluster, nodes: members }, domains).pd !== 'lost';
+  return reach.seats.length === 0 && serviceWithout({ ...described, nodes: members }, domains).pd !== 'lost';
 }
 
 /** Adds the steps for the cuts to those for the failed nodes. What restores the service comes first. */
@@ -71,7 +71,7 @@ export function withCutSteps(ending: Ending, forNodes: readonly Step[]): readonl
 }
 
 /** Returns the steps while something is cut. `canServe` is false if no TiDB would serve every query, whatever it reaches. */
-function stepsNow({ stage, script, cluster }: Ending, reach: Reach, canServe: boolean): Step[] {
+function stepsNow({ stage, script, described }: Ending, reach: Reach, canServe: boolean): Step[] {
   const { network, situation, failing, isApplicationCutOff } = reach;
   const steps: Step[] = [];
   if (isApplicationCutOff) {
@@ -81,10 +81,10 @@ function stepsNow({ stage, script, cluster }: Ending, reach: Reach, canServe: bo
     steps.push({ title, commands: [], when: 'now' });
   }
   const links = stage.faults.active.flatMap(({ failure }) =>
-    failure.cut && !endsAtDeadSite(failure.cut, reach) ? cutNames(failure, script.cluster.nodes) : [],
+    failure.cut && !endsAtDeadSite(failure.cut, reach) ? cutNames(failure, script.described.nodes) : [],
   );
   if (links.length === 0) return steps;
-  const detour = canServe && failing.high > 0 && !isApplicationCutOff ? detourOf(cluster, reach) : [];
+  const detour = canServe && failing.high > 0 && !isApplicationCutOff ? detourOf(described, reach) : [];
   const repair = message(messages.repair[links.length === 1 ? 0 : 1], { links: listOf(links) });
   const fault = situation.forwarding.size > 0 ? forwardingFault(network.facts.version) : undefined;
   const unless = paragraph([message(messages.stopNothing), ...(fault ? [fault] : [])]);
@@ -100,10 +100,10 @@ function endsAtDeadSite(cut: Cut, { situation: { silent, cutOff } }: Reach): boo
 }
 
 /** Says which TiDB serves all queries wherever PD's leader is, or else with PD's leader at one site. */
-function detourOf(cluster: Description, reach: Reach): Message[] {
+function detourOf(described: Description, reach: Reach): Message[] {
   const servers = serversThatServe(reach, reach.seats);
   if (servers !== undefined)
-    return [message(messages.send, { servers }), ...overloadOf(cluster, reach, reach.seats)];
+    return [message(messages.send, { servers }), ...overloadOf(described, reach, reach.seats)];
   // A leader that need not move is the better choice, and then one with which the application need not.
   const used = reach.origins.filter(({ isUsed }) => isUsed);
   const rank = (seat: PdSeat) => Number(!reach.leading.includes(seat)) + reach.failingAt(used, [seat]).mid;
@@ -116,7 +116,7 @@ function detourOf(cluster: Description, reach: Reach): Message[] {
         return (
           servers && [
             message(messages.withPd, { site: seat.place.name, servers }),
-            ...overloadOf(cluster, reach, [seat]),
+            ...overloadOf(described, reach, [seat]),
           ]
         );
       })
@@ -125,9 +125,9 @@ function detourOf(cluster: Description, reach: Reach): Message[] {
 }
 
 /** Warns if the TiDB servers that still serve every query cannot carry the whole load. */
-function overloadOf(cluster: Description, reach: Reach, seats: readonly PdSeat[]): Message[] {
+function overloadOf(described: Description, reach: Reach, seats: readonly PdSeat[]): Message[] {
   const serving = new Set(originsThatServe(reach, seats).flatMap(({ servers }) => servers));
-  const cpu = serverOverload(cluster, serving);
+  const cpu = serverOverload(described, serving);
   if (cpu === undefined) return [];
   return [
     message(cpu.guess ? messages.perhapsOverloaded : messages.overloaded, {

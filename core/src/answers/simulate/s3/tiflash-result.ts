@@ -54,7 +54,7 @@ export interface TiflashOnS3 {
 /** Returns the result for TiFlash on S3, or undefined for a cluster without it. */
 export function tiflashOnS3Result(ending: Ending, client: ClientResult): TiflashOnS3 | undefined {
   const { script, stage } = ending;
-  if (!hasBucket(script.cluster.nodes)) return undefined;
+  if (!hasBucket(script.described.nodes)) return undefined;
   const outages = stage.faults.bucketOutages;
   const backlog = outages.length === 0 ? undefined : backlogOf(script.start);
   const {

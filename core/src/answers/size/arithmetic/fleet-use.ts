@@ -13,7 +13,7 @@ import type { Work } from '../../../model/sizing/work';
 import { lostLevelOf } from '../needs';
 
 export interface FleetUse {
-  readonly cluster: Description;
+  readonly described: Description;
   readonly count: number;
   /** The share that the busiest node uses with all nodes up, and in the worst case that is judged. */
   readonly allUp: number;
@@ -36,8 +36,8 @@ const loadKey = ({ component, resource, isDeadline }: Usage | Work) =>
 const useOf = ({ component, use, scalable }: Usage) => (component === 'pd' ? use : scalable);
 
 /** Returns a fleet's use for each load in `month`, the highest against its limit first. */
-export function fleetUses(cluster: Description, fleet: Fleet, month: number): FleetUse[] {
-  const demand = withoutGuessedDisks(cluster.demand);
+export function fleetUses(described: Description, fleet: Fleet, month: number): FleetUse[] {
+  const demand = withoutGuessedDisks(described.demand);
   const usages = judgedUsages(fleet, demand, { month, end: 'mid' }, itemizedUsagesOf);
   return [...groupBy(usages, loadKey)]
     .map(([key, cases]): FleetUse => {
@@ -53,13 +53,13 @@ export function fleetUses(cluster: Description, fleet: Fleet, month: number): Fl
           ),
         );
       return {
-        cluster,
+        described,
         count,
         allUp: Math.max(...cases.filter((one) => one.failure === undefined).map(useOf), useOf(cases[0])),
         use: useOf(worst),
         worst,
-        lost: failure === undefined ? undefined : lostIn(cluster, component, failure),
-        isMean: isMeanAfterRepair(cluster, fleet, worst),
+        lost: failure === undefined ? undefined : lostIn(described, component, failure),
+        isMean: isMeanAfterRepair(described, fleet, worst),
         total: totalIn(month),
         totalToday: totalIn(0),
       };
@@ -79,8 +79,8 @@ function isMeanAfterRepair({ demand }: Description, { rules }: Fleet, usage: Sho
   return !(isIsolated && use > meanMargin * mean);
 }
 
-function lostIn(cluster: Description, component: Component, failure: string): string {
-  return lostLevelOf(cluster, component, failure) ?? (component === 'tikv' ? 'store' : 'machine');
+function lostIn(described: Description, component: Component, failure: string): string {
+  return lostLevelOf(described, component, failure) ?? (component === 'tikv' ? 'store' : 'machine');
 }
 
 /** Returns the one of `uses` that is about the same load as `other`. */

@@ -98,10 +98,10 @@ export function loadReasons(
 }
 
 /** Returns the uses that are too high with the next smaller count of a component. */
-function shortWithFewer(cluster: Description, component: Component, month: number): FleetUse[] {
-  const search = countersOf(cluster, cluster.demand).find((one) => one.component === component)?.search;
+function shortWithFewer(described: Description, component: Component, month: number): FleetUse[] {
+  const search = countersOf(described, described.demand).find((one) => one.component === component)?.search;
   const counts = search?.fewer(search.today, component);
-  return search && counts ? fleetUses(cluster, search.fleetWith(counts), month).filter(isTooHigh) : [];
+  return search && counts ? fleetUses(described, search.fleetWith(counts), month).filter(isTooHigh) : [];
 }
 
 function reasonOf(
@@ -129,7 +129,7 @@ function reasonOf(
       : countedNodes(row);
   };
   const name = countedName(component, after.count);
-  const keepsRoom = ({ cluster }: FleetUse) => keepsRepairRoom(cluster.demand.subject.plan);
+  const keepsRoom = ({ described }: FleetUse) => keepsRepairRoom(described.demand.subject.plan);
   const givesUpRoom = resource === 'disk-space' && keepsRoom(before) && !keepsRoom(after);
   return {
     title: message(isLarger || decidesCount ? tableWords.why : messages.whyChange, {

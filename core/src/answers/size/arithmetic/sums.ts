@@ -44,10 +44,10 @@ const isSame = (one: number, other: number) => Math.abs(one - other) <= negligib
 
 /** Prints an amount of a row's resource, with its unit. */
 export function printAmountOf(
-  { cluster, worst: { component, resource } }: FleetUse,
+  { described, worst: { component, resource } }: FleetUse,
   amount: number,
 ): Wording {
-  const { subject } = cluster.demand;
+  const { subject } = described.demand;
   const { disk, memory } = familiesOf(subject.cluster, subject.plan);
   const stated = resource === 'disk-space' && component === 'tikv' && statedFillOf(subject);
   if (stated) return message(terms.disks, { count: printNumber(amount / stated.diskBytes) });
@@ -61,7 +61,7 @@ export function printAmountOf(
 /** Prints the size of one node. A whole number of GiB was written so, whatever unit the plan has for other sizes. */
 export function printSizeOf(row: FleetUse, size: number): Wording {
   const { component, resource } = row.worst;
-  const isShare = component === 'tikv' && statedFillOf(row.cluster.demand.subject) !== undefined;
+  const isShare = component === 'tikv' && statedFillOf(row.described.demand.subject) !== undefined;
   const isOfDisk = resource === 'disk-space' && !isShare;
   return isOfDisk && size % 2 ** 30 === 0 ? printHardwareBytes(size) : printAmountOf(row, size);
 }
@@ -88,8 +88,8 @@ function grown(left: Message, factor: number, series?: Series): Message {
 }
 
 /** Returns the term with its growth: the amount `added` if the plan states bytes, and otherwise the `factor`. */
-function withGrowth({ cluster, worst }: FleetUse, today: Message, factor: number, added: Wording): Message {
-  const { subject, forecast } = cluster.demand;
+function withGrowth({ described, worst }: FleetUse, today: Message, factor: number, added: Wording): Message {
+  const { subject, forecast } = described.demand;
   const isOfData = worst.resource === 'disk-space' || worst.resource === 'regions';
   const series = isOfData ? forecast.data : forecast.queries;
   const inBytes = isOfData && (growsByBytes(subject.plan) || series.events.length > 0);
@@ -98,8 +98,8 @@ function withGrowth({ cluster, worst }: FleetUse, today: Message, factor: number
   return message(subject.workload.startsEmpty ? terms.onlyGrowth : withEvents, { today, amount: added });
 }
 
-function fromStatedFill({ cluster, worst }: FleetUse, month: number): Message | undefined {
-  const { subject } = cluster.demand;
+function fromStatedFill({ described, worst }: FleetUse, month: number): Message | undefined {
+  const { subject } = described.demand;
   const stated = worst.resource === 'disk-space' && worst.component === 'tikv' && statedFillOf(subject);
   if (!stated) return undefined;
   // The reader knows the share on the disks that were measured, which a remedy may have added to.
@@ -108,11 +108,11 @@ function fromStatedFill({ cluster, worst }: FleetUse, month: number): Message | 
     count,
     share: printShare((stated.share.mid * subject.stores) / count),
   });
-  return grown(left, fillGrowthOf(cluster.demand)(month, 'mid'));
+  return grown(left, fillGrowthOf(described.demand)(month, 'mid'));
 }
 
 function fromData(row: FleetUse, month: number): Message | undefined {
-  const { demand } = row.cluster;
+  const { demand } = row.described;
   const { component, resource } = row.worst;
   const { subject, sheet, growing } = demand;
   const data = sheet.value('data')?.mid;
@@ -140,7 +140,7 @@ function fromData(row: FleetUse, month: number): Message | undefined {
   return total === printAmountOf(row, row.total) ? product : message(terms.equals, { left: product, total });
 }
 
-function fromQueries({ cluster: { demand }, worst, total }: FleetUse, month: number): Message | undefined {
+function fromQueries({ described: { demand }, worst, total }: FleetUse, month: number): Message | undefined {
   const { component, resource } = worst;
   const qps = demand.sheet.value('qps')?.mid;
   const servesQueries = component === 'tidb' || component === 'tikv' || component === 'pd';
@@ -151,19 +151,19 @@ function fromQueries({ cluster: { demand }, worst, total }: FleetUse, month: num
   return message(terms.perCore, { left, qps: printNumber((qps * factor) / total) });
 }
 
-function fromMeasuredCpu({ cluster, worst, total, totalToday }: FleetUse): Message | undefined {
+function fromMeasuredCpu({ described, worst, total, totalToday }: FleetUse): Message | undefined {
   const { component, resource } = worst;
   if (resource !== 'cpu' || (component !== 'tidb' && component !== 'tikv')) return undefined;
-  const { plan, measuredOn } = cluster.demand.subject;
+  const { plan, measuredOn } = described.demand.subject;
   const share = plan?.observed[`${component}Cpu`]?.value.mid;
   const { cores } = measuredOn[component];
   if (!share || !cores || !isSame(cores * share, totalToday)) return undefined;
   const left = message(terms.measured, { cores: printNumber(cores), share: printShare(share) });
-  return grown(left, total / totalToday, cluster.demand.forecast.queries);
+  return grown(left, total / totalToday, described.demand.forecast.queries);
 }
 
-function fromDeadline({ cluster, total }: FleetUse): Message | undefined {
-  for (const { cpuTime, within, atOnce } of cluster.demand.subject.plan?.workload.analytics ?? []) {
+function fromDeadline({ described, total }: FleetUse): Message | undefined {
+  for (const { cpuTime, within, atOnce } of described.demand.subject.plan?.workload.analytics ?? []) {
     if (cpuTime === undefined || within === undefined) continue;
     const [count, cpu, seconds] = [atOnce?.value ?? 1, cpuTime.value.mid / 1000, within.value.mid / 1000];
     if (isSame((count * cpu) / seconds, total))

@@ -68,13 +68,13 @@ function peakMonth(series: Series, horizon: number, today: string | undefined): 
 
 /** Returns a row's resource, with the month if the demand grows until then. */
 export function topicOf(
-  { cluster, worst, total, totalToday }: FleetUse,
+  { described, worst, total, totalToday }: FleetUse,
   month: number,
   today: string | undefined,
 ): Message {
   const resource = message(resourceNames[worst.resource]);
   return total > totalToday
-    ? inMonth(resource, seriesOf(cluster.demand.forecast, worst.resource), month, today)
+    ? inMonth(resource, seriesOf(described.demand.forecast, worst.resource), month, today)
     : resource;
 }
 
@@ -114,9 +114,9 @@ export function comparingSentence(
   month: number,
   today: string | undefined,
 ): Message {
-  const { cluster, worst, total, totalToday } = after;
+  const { described, worst, total, totalToday } = after;
   const { component, resource, limit } = worst;
-  const series = seriesOf(cluster.demand.forecast, resource);
+  const series = seriesOf(described.demand.forecast, resource);
   const sentenceOf = (rows: readonly FleetUse[]) => {
     const lost = rows[0]?.lost;
     // The table of the roles has today's share, which a second estimate would only blur.
@@ -166,8 +166,8 @@ export function restoreSentences(
   rows: readonly [FleetUse, FleetUse],
   nameOf: (row: FleetUse) => Wording,
 ): Message[] {
-  const [{ cluster, worst }] = rows;
-  const { sheet, subject } = cluster.demand;
+  const [{ described, worst }] = rows;
+  const { sheet, subject } = described.demand;
   const goalMs = subject.plan?.objectives.restore?.value.mid;
   if (worst.resource !== 'restore' || goalMs === undefined) return [];
   // The use is a share of the time that the goal leaves after the restore's start-up.
@@ -206,13 +206,13 @@ export function useSentences(rows: readonly FleetUse[], nameOf: (row: FleetUse) 
 }
 
 /** Explains why a few more stores do not help a cluster that has only one store for each copy. Otherwise it is empty. */
-export function jumpSentences({ cluster, worst, lost, count }: FleetUse, larger: FleetUse): Message[] {
+export function jumpSentences({ described, worst, lost, count }: FleetUse, larger: FleetUse): Message[] {
   const isJump =
     worst.component === 'tikv' &&
     worst.resource === 'disk-space' &&
     lost === undefined &&
     larger.lost !== undefined &&
-    count <= cluster.demand.subject.replicas;
+    count <= described.demand.subject.replicas;
   return isJump ? [message(messages.jump, { count })] : [];
 }
 
@@ -220,10 +220,18 @@ export function jumpSentences({ cluster, worst, lost, count }: FleetUse, larger:
  * Gives both limits of stores that hold no more than one for each replica would, because the others only buy the repair.
  * Otherwise it is empty.
  */
-export function repairOnlySentences({ cluster, worst, lost, count, total, allUp, use }: FleetUse): Message[] {
+export function repairOnlySentences({
+  described,
+  worst,
+  lost,
+  count,
+  total,
+  allUp,
+  use,
+}: FleetUse): Message[] {
   if (worst.component !== 'tikv' || worst.resource !== 'disk-space' || lost === undefined) return [];
-  if (Math.round((count * allUp) / use) > cluster.demand.subject.replicas) return [];
-  const { family } = dataUnitOf(cluster.demand);
+  if (Math.round((count * allUp) / use) > described.demand.subject.replicas) return [];
+  const { family } = dataUnitOf(described.demand);
   const roomAt = (share: number) => (total * worst.limit) / share;
   const withRepair = { usedBytes: roomAt(use), innodbSize: null };
   const room = bothRooms(printMostBytes(roomAt(allUp), family), withRepair, { family, asData: false });

@@ -35,7 +35,7 @@ export interface Course {
 
 export interface Stage {
   readonly step: Omit<LimitStep, 'limit' | 'deadline'>;
-  readonly cluster: Description;
+  readonly described: Description;
   /** The machines at each site. Undefined for those that the cluster has. */
   readonly counts: Counts | undefined;
   /** The day whose load is judged: the deadline of the next stage, or else the end of the period. */
@@ -51,8 +51,8 @@ const arrivalOf = ({ daysLeft, daysToOrder }: Deadline) => daysLeft - Math.min(0
 /** Returns the stages of a component, the earliest first. */
 export function stagesOf({ today, changed, addsNodes, horizon }: Course, charted: Charted): Stage[] {
   const { component, resource } = charted;
-  const orderIn = (cluster: Description) =>
-    ordersOf(cluster, horizon).find((order) => order.component === component);
+  const orderIn = (described: Description) =>
+    ordersOf(described, horizon).find((order) => order.component === component);
   const [before, after] = [orderIn(today), orderIn(changed)];
   const deliveries = (
     addsNodes && after?.short ? deliveriesOf(changed, ordersOf(changed, horizon), horizon) : []
@@ -75,13 +75,13 @@ export function stagesOf({ today, changed, addsNodes, horizon }: Course, charted
   return [undefined, ...days].map((firstDay, index) => {
     const next = turns.find(({ day }) => day === days[index]);
     const judgedDay = next?.due ?? Math.floor(horizon * monthDays);
-    const [cluster, order] = firstDay === undefined ? [today, before] : [changed, after];
+    const [described, order] = firstDay === undefined ? [today, before] : [changed, after];
     const added = sum(turns.map(({ day, more }) => (firstDay !== undefined && day <= firstDay ? more : 0)));
     const nodes = (order?.present ?? 0) + added;
     return {
       step: { nodes, ...(firstDay !== undefined && { firstDay, ...(each && { each }) }) },
-      cluster,
-      counts: added === 0 ? undefined : countsWith(cluster, component, nodes, judgedDay, horizon),
+      described,
+      counts: added === 0 ? undefined : countsWith(described, component, nodes, judgedDay, horizon),
       judgedDay,
       isEnded: next !== undefined,
       fillsFirst:
@@ -94,19 +94,19 @@ export function stagesOf({ today, changed, addsNodes, horizon }: Course, charted
 
 /** Returns the machines at each site once the component has this many nodes. */
 function countsWith(
-  cluster: Description,
+  described: Description,
   component: Component,
   nodes: number,
   day: number,
   horizon: number,
 ): Counts | undefined {
-  const counter = countersOf(cluster, cluster.demand).find((one) => one.component === component);
+  const counter = countersOf(described, described.demand).find((one) => one.component === component);
   if (counter === undefined) return undefined;
   const { search, smallest } = counter;
   const nodesIn = (counts: Counts) => nodeCount(search.fleetWith(counts).groups, component);
   const needed = smallest({ month: Math.min(horizon, day / monthDays), end: 'mid' }).counts;
   if (nodesIn(needed) === nodes) return needed;
-  let counts: Counts | undefined = orderedCountsOf(cluster, counter, horizon);
+  let counts: Counts | undefined = orderedCountsOf(described, counter, horizon);
   while (counts && nodesIn(counts) > nodes) counts = search.fewer(counts, component);
   return counts;
 }
@@ -120,9 +120,9 @@ const maxExponent = 40_000;
  * down, but never across 1, so the limit lies between the use of a deadline and that of the next day.
  */
 export function headroomFactor(stage: Stage, { component, resource }: Charted): number {
-  const { cluster, counts, judgedDay } = stage;
-  const { demand } = cluster;
-  const search = countersOf(cluster, demand).find((one) => one.component === component)?.search;
+  const { described, counts, judgedDay } = stage;
+  const { demand } = described;
+  const search = countersOf(described, demand).find((one) => one.component === component)?.search;
   if (search === undefined) return 1;
   const outlook = { month: judgedDay / monthDays, end: 'mid' } as const;
   // The other components on a shared machine grow too. The disks decide where PD puts the replicas.

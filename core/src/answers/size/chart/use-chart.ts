@@ -35,8 +35,8 @@ const isSame = (a: Charted) => (b: Charted) => a.component === b.component && a.
 
 /** Returns the charts of the resources whose load and limit are known. Their lines are computed when they are read. */
 export function useChartsOf(course: Course, size: QuickSizeResult, history?: KeptHistory): UseChart[] {
-  const { today: cluster } = course;
-  const { demand } = cluster;
+  const { today: described } = course;
+  const { demand } = described;
   const short = size.needs
     .flatMap(({ component, because, short }) =>
       short && because && because !== 'failures' ? { component, resource: because, ...short } : [],
@@ -48,7 +48,7 @@ export function useChartsOf(course: Course, size: QuickSizeResult, history?: Kep
   const byUrgency = [...leading, ...short, ...curve, ...usualCharts];
   const charts = [...usualCharts, ...byUrgency].flatMap((charted, index, all) => {
     const { component, resource } = charted;
-    const search = countersOf(cluster, demand).find((one) => one.component === component)?.search;
+    const search = countersOf(described, demand).find((one) => one.component === component)?.search;
     const work = withoutGuessedDisks(demand).works.find(isSame(charted));
     if (size.unread || all.findIndex(isSame(charted)) < index || !search || !work) return [];
     const usage = search.usages(search.today, demand, { month: 0, end: 'mid' }).find(isSame(charted));

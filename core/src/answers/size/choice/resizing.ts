@@ -20,40 +20,40 @@ import { intendedShares, type MachineStep, machineSteps } from './steps';
  * sites that `isWanted` accepts grow, unless it accepts none.
  */
 export function growingSteps(
-  cluster: Description,
+  described: Description,
   component: Component,
   limit: number,
   isWanted = (_: Site) => true,
 ): MachineStep[] {
-  const fleet = likelyFleetOf(cluster);
+  const fleet = likelyFleetOf(described);
   const present = sitesOf(fleet, component, true);
   // The search for an order fills equal sites as the steps do, so its time can be saved.
   const areAlike =
-    fleet === placedFleetOf(cluster) &&
+    fleet === placedFleetOf(described) &&
     present.every((site) => site.present > 0) &&
     new Set(present.map(growthKey)).size === 1 &&
     intendedShares(fleet, present) === undefined;
-  const ordered = areAlike ? undefined : searchedOrder(cluster, component);
+  const ordered = areAlike ? undefined : searchedOrder(described, component);
   const sites = ordered ? [...ordered.keys()].filter((site) => site.component === component) : present;
   return [...machineSteps(fleet, sites.some(isWanted) ? sites.filter(isWanted) : sites, 1, limit, ordered)];
 }
 
 /** Returns the counts that the load needs, or undefined if it needs no more machines of the component. */
-function searchedOrder(cluster: Description, component: Component): Counts | undefined {
-  const counter = countersOf(cluster, cluster.demand).find((one) => one.component === component);
-  const order = counter && ordersOf(cluster).find((one) => one.component === component);
+function searchedOrder(described: Description, component: Component): Counts | undefined {
+  const counter = countersOf(described, described.demand).find((one) => one.component === component);
+  const order = counter && ordersOf(described).find((one) => one.component === component);
   return counter && order?.short && order.because
-    ? orderedCountsOf(cluster, counter, plannedMonths(cluster))
+    ? orderedCountsOf(described, counter, plannedMonths(described))
     : undefined;
 }
 
 /** Returns the steps that each take a component off one more machine, until none of the nodes `among` is left. */
 export function shrinkingSteps(
-  cluster: Description,
+  described: Description,
   component: Component,
   among?: readonly Node[],
 ): MachineStep[] {
-  const whole = likelyFleetOf(cluster);
+  const whole = likelyFleetOf(described);
   const fleet = among ? { ...whole, groups: groupsWith(whole.groups, among) } : whole;
   const sites = sitesOf(fleet, component).filter(({ present }) => present > 0);
   return [...machineSteps(fleet, sites, -1, Number.POSITIVE_INFINITY)];
@@ -63,8 +63,8 @@ export function shrinkingSteps(
  * Returns the nodes that must go to reach some counts. Of equal machines, those whose names sort last go, but one that
  * also runs monitoring stays.
  */
-export function nodesToRemove(cluster: Description, counts: Counts): Node[] {
-  const byMachine = groupBy(cluster.nodes, ({ machine }) => machine);
+export function nodesToRemove(described: Description, counts: Counts): Node[] {
+  const byMachine = groupBy(described.nodes, ({ machine }) => machine);
   const processCount = (node: Node | undefined) => (node && byMachine.get(node.machine)?.length) ?? 0;
   return [...counts].flatMap(([site, count]) =>
     [...site.removed(Math.max(0, site.present - count))].flatMap(([group, removedCount]) =>
@@ -77,8 +77,8 @@ export function nodesToRemove(cluster: Description, counts: Counts): Node[] {
 }
 
 /** Returns the fleet as the drawing shows it: a machine without a zone is with the stores of its subnet. */
-const likelyFleetOf = remembered((cluster: Description): Fleet => {
-  const fleet = placedFleetOf(cluster);
+const likelyFleetOf = remembered((described: Description): Fleet => {
+  const fleet = placedFleetOf(described);
   const guessOf = ([node]: readonly Node[]) =>
     node ? [...atLikelyLocation(node).domains].filter(([key]) => !node.domains.has(key)) : [];
   if (fleet.groups.every(({ machines }) => machines.every((nodes) => guessOf(nodes).length === 0)))

@@ -24,30 +24,31 @@ const messages = {
  * `isGuessNamed`, the answer already asks for the other files.
  */
 export function diskContentsOf(
-  cluster: Description,
+  described: Description,
   horizon: number,
   address?: string,
   isGuessNamed = false,
 ): Unrendered<DiskContents> {
-  const shown = shownDiskOf(cluster, address);
+  const shown = shownDiskOf(described, address);
   const { account: disk, isTypical = false, otherFiles = 'unseen', wordings: [seen] = [] } = shown ?? {};
-  const trial = otherFiles === 'large' ? withoutOtherFiles(cluster, horizon) : undefined;
-  const store = disk?.address ?? address ?? cluster.stores.find(({ node }) => node.role === 'tikv')?.node.id;
+  const trial = otherFiles === 'large' ? withoutOtherFiles(described, horizon) : undefined;
+  const store =
+    disk?.address ?? address ?? described.stores.find(({ node }) => node.role === 'tikv')?.node.id;
   const known = {
     ...(disk && { disk }),
     isTypical,
     otherFiles,
     ...(seen && { seen }),
-    settings: enlargingSettingsOf(cluster, disk?.sizeBytes ?? 0),
+    settings: enlargingSettingsOf(described, disk?.sizeBytes ?? 0),
     ...(trial && { withoutOtherFiles: trial }),
   };
-  if (store === undefined || !isUseMeasured(cluster)) return { ...known, next: [] };
+  if (store === undefined || !isUseMeasured(described)) return { ...known, next: [] };
   return {
     ...known,
     unseen: message(otherFiles === 'unseen' && !isGuessNamed ? messages.both : messages.gc),
     next: [
-      ...(otherFiles === 'small' ? [] : [otherFilesStep(cluster, store, trial?.isEnoughToday)]),
-      gcStep(cluster),
+      ...(otherFiles === 'small' ? [] : [otherFilesStep(described, store, trial?.isEnoughToday)]),
+      gcStep(described),
     ],
   };
 }
@@ -65,14 +66,14 @@ export function isUseMeasured({ dumps, demand: { subject } }: Description): bool
 
 /** Returns the account for `size`, or undefined if TiKV has enough disk space until the horizon. */
 export function diskContentsIfShort(
-  cluster: Description,
+  described: Description,
   orders: readonly Order[],
   horizon: number,
 ): Unrendered<DiskContents> | undefined {
-  const isShort = orders.some(isOrderForSpace) || exceedsTikvDisk(cluster, horizon);
+  const isShort = orders.some(isOrderForSpace) || exceedsTikvDisk(described, horizon);
   const isGuessNamed = orders.some(({ short }) => short?.guess?.load === 'other-files');
   if (!isShort) return undefined;
-  const contents = diskContentsOf(cluster, horizon, undefined, isGuessNamed);
+  const contents = diskContentsOf(described, horizon, undefined, isGuessNamed);
   const { unseen: _, ...withoutChecks } = contents;
   return isSpaceShortFirst(orders) ? contents : withoutChecks;
 }

@@ -25,26 +25,26 @@ const messages = {
 };
 
 /** Returns true if the cluster has TiKV, and nothing has measured the available space of their disks. */
-function lacksAvailableSpace(cluster: Description): boolean {
-  const { plan, shapes, cluster: files } = cluster.demand.subject;
+function lacksAvailableSpace(described: Description): boolean {
+  const { plan, shapes, cluster: files } = described.demand.subject;
   if (shapes.tikv.count === 0 || plan?.observed.otherFiles !== undefined || files.otherBytes?.size)
     return false;
-  return !cluster.stores.some(
-    ({ node }) => node.role === 'tikv' && storeDisks(cluster).get(node.id)?.isMeasured,
+  return !described.stores.some(
+    ({ node }) => node.role === 'tikv' && storeDisks(described).get(node.id)?.isMeasured,
   );
 }
 
 /** Returns the assumption that the file system keeps nothing, unless the available space was measured. */
-export function fileSystemAssumptions(cluster: Description): Message[] {
-  return lacksAvailableSpace(cluster) ? [message(messages.assumed, { share: printShare(keptShare) })] : [];
+export function fileSystemAssumptions(described: Description): Message[] {
+  return lacksAvailableSpace(described) ? [message(messages.assumed, { share: printShare(keptShare) })] : [];
 }
 
 /** Returns the note for the first screen, if a measured fill is so near its limit that the file system's share may decide. */
-export function fileSystemNoteOf(cluster: Description): Message | undefined {
-  if (!isUseMeasured(cluster) || !lacksAvailableSpace(cluster)) return undefined;
-  const fullest = diskFills(cluster).find(({ node }) => node.role === 'tikv');
+export function fileSystemNoteOf(described: Description): Message | undefined {
+  if (!isUseMeasured(described) || !lacksAvailableSpace(described)) return undefined;
+  const fullest = diskFills(described).find(({ node }) => node.role === 'tikv');
   if (fullest === undefined) return undefined;
-  const room = roomOf(assumedHeadroomOf(cluster).equipped);
+  const room = roomOf(assumedHeadroomOf(described).equipped);
   // If another resource limits the data, the disks have only PD's limit.
   const limit = room?.fullest.length ? room.fill : fullest.limits.lowSpace;
   return Math.abs(fullest.fill - limit) <= keptShare

@@ -15,7 +15,7 @@ export const withShownHeadline: typeof withUnlikelyEstimate = (outcome, ...sizin
 /** Names the other files if TiKV's disks are short today only because of them. An order of other nodes for today stays. */
 function withOtherFilesFirst(
   outcome: Unrendered<AnswerOutcome>,
-  cluster: Description,
+  described: Description,
   orders: readonly Order[],
   horizon: number,
 ): Unrendered<AnswerOutcome> {
@@ -23,9 +23,9 @@ function withOtherFilesFirst(
   const isAboutSpace =
     outcome.decidedBy === 'nodes'
       ? due.length > 0 && due.every(isOrderForSpace)
-      : outcome.decidedBy === 'disks' && exceedsTikvDisk(cluster, 0);
-  const shown = isAboutSpace ? shownDiskOf(cluster) : undefined;
-  return shown?.otherFiles === 'large' && withoutOtherFiles(cluster, horizon)?.isEnoughToday
+      : outcome.decidedBy === 'disks' && exceedsTikvDisk(described, 0);
+  const shown = isAboutSpace ? shownDiskOf(described) : undefined;
+  return shown?.otherFiles === 'large' && withoutOtherFiles(described, horizon)?.isEnoughToday
     ? { ...outcome, ...headlineOf(outcome.status, ...shown.wordings) }
     : outcome;
 }

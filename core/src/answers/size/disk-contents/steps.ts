@@ -22,9 +22,9 @@ const messages = {
 export const gcLook = [messages.gc, gcSafePoints] as const;
 
 /** Returns the step that finds the other files on the disk of a store. `isEnough` says that removing them ends the shortage. */
-export function otherFilesStep(cluster: Description, id: string, isEnough = false): Unrendered<NextStep> {
-  const target = commandTargetOf(cluster, []);
-  const instance = cluster.demand.subject.cluster.instances.find((one) => one.id === id);
+export function otherFilesStep(described: Description, id: string, isEnough = false): Unrendered<NextStep> {
+  const target = commandTargetOf(described, []);
+  const instance = described.demand.subject.cluster.instances.find((one) => one.id === id);
   return {
     title: message(messages.look, { store: instance?.host?.value ?? id }),
     unless: paragraph([message(messages.keep), ...(isEnough ? [message(messages.onlyIf)] : [])]),
@@ -32,9 +32,9 @@ export function otherFilesStep(cluster: Description, id: string, isEnough = fals
   };
 }
 
-export function gcStep(cluster: Description): Unrendered<NextStep> {
+export function gcStep(described: Description): Unrendered<NextStep> {
   return {
     title: message(messages.gc),
-    ...commandsWithSetup([pdCommand(gcSafePoints)], commandTargetOf(cluster, [])),
+    ...commandsWithSetup([pdCommand(gcSafePoints)], commandTargetOf(described, [])),
   };
 }

@@ -20,18 +20,18 @@ const messages = {
 };
 
 /** Returns true if the budget of one of TiKV's disks is exceeded in `month`. */
-export function exceedsTikvDisk(cluster: Description, month: number): boolean {
-  return spaceBudgetsOf(cluster, month).some(
+export function exceedsTikvDisk(described: Description, month: number): boolean {
+  return spaceBudgetsOf(described, month).some(
     ({ status, components }) => status === 'failed' && components.includes('tikv'),
   );
 }
 
 /** Returns whether the present TiKV would be enough. Undefined if the sizing has no count of TiKV. */
 export function withoutOtherFiles(
-  cluster: Description,
+  described: Description,
   horizon: number,
 ): Unrendered<WithoutOtherFiles> | undefined {
-  const cleaned = cleanedCluster(cluster);
+  const cleaned = cleanedCluster(described);
   const order = ordersOf(cleaned, horizon).find(({ component }) => component === 'tikv');
   if (!order?.because) return undefined;
   const { present, short } = order;

@@ -27,10 +27,10 @@ const usableSource = tr('PD: one replica of a Region for each failure domain; un
 
 /** Returns the figure for the data that fits, with `suffix` appended to its name. Undefined if disks are unknown. */
 export function usableFigure(context: FigureContext, sheet: Sheet, suffix: string): Figure | undefined {
-  const { subject, cluster, language } = context;
+  const { subject, described, language } = context;
   const usableShare = sheet.value('usable_share')?.mid;
   if (usableShare === undefined) return undefined;
-  const usable = usableBytes(cluster, sheet, usableShare);
+  const usable = usableBytes(described, sheet, usableShare);
   if (usable === undefined) return undefined;
   const children = ['usable_share', 'disk_per_byte', 'replicas', 'raft_log', 'mvcc_garbage'].map((name) =>
     sheet.derivation(name, language),

@@ -22,12 +22,12 @@ export interface FigureContext {
   readonly language: Language;
   /** The family of byte units for each kind of size: binary (GiB) or decimal (GB). */
   readonly families: Families;
-  readonly cluster: Description;
+  readonly described: Description;
 }
 
-export function figureContextOf(cluster: Description, language: Language): FigureContext {
-  const { subject } = cluster.demand;
-  return { cluster, subject, language, families: familiesOf(subject.cluster, subject.plan) };
+export function figureContextOf(described: Description, language: Language): FigureContext {
+  const { subject } = described.demand;
+  return { described, subject, language, families: familiesOf(subject.cluster, subject.plan) };
 }
 
 /** Returns a derivation as a figure. */

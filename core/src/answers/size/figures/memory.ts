@@ -35,7 +35,7 @@ const titles = {
  * for each process with a limit, and `memory.machineUse` for each shared machine.
  */
 export function memoryFigures(context: FigureContext, month: number): Figure[] {
-  const budgets = memoryBudgetsOf(context.cluster, month);
+  const budgets = memoryBudgetsOf(context.described, month);
   const neededFigures = equalBudgets(budgets).map(([budget]) =>
     figure(context, 'memory.needed', scopeOf(budget), neededDerivation(context, budget)),
   );

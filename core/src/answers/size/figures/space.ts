@@ -24,7 +24,7 @@ const totalTitles = {
  * only the fullest disk gets figures.
  */
 export function spaceFigures(context: FigureContext, month: number): Figure[] {
-  const budgetsWithParts = spaceBudgetsOf(context.cluster, month).filter(({ parts }) => parts.length > 0);
+  const budgetsWithParts = spaceBudgetsOf(context.described, month).filter(({ parts }) => parts.length > 0);
   const fill = ({ neededBytes, totalBytes }: SpaceBudget) => neededBytes.mid / (totalBytes ?? 1);
   return [
     ...groupBy(budgetsWithParts, ({ resource, components }) => `${resource} ${components}`).values(),

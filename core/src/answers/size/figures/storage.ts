@@ -10,9 +10,9 @@ import { type FigureContext, figureContextOf } from './figure';
 import { figureOf, figureRows } from './rows';
 
 /** Returns the logical, the replicated and the stored size without ranges, and the stored size by the other profile. */
-export function storageFigures(cluster: Description, language: Language): Figure[] {
-  const { subject, sheet } = cluster.demand;
-  const context = figureContextOf(cluster, language);
+export function storageFigures(described: Description, language: Language): Figure[] {
+  const { subject, sheet } = described.demand;
+  const context = figureContextOf(described, language);
   const other = otherProfile(subject.profile);
   const ownSheet = sheet.withoutRanges();
   return figureRows
@@ -28,7 +28,7 @@ export function storageFigures(cluster: Description, language: Language): Figure
 /** Returns the storage figures, and the figures of `sheet` whose names match. This is far quicker than deriving all. */
 export function storageFiguresWith(context: FigureContext, sheet: Sheet, names: RegExp): Figure[] {
   return [
-    ...storageFigures(context.cluster, context.language),
+    ...storageFigures(context.described, context.language),
     ...figureRows.flatMap((row) => (names.test(row.name) ? figureOf(context, sheet, row, '') : [])),
   ];
 }

@@ -30,22 +30,22 @@ const precision = 0.015;
  * disk fills in a repair, in bytes.
  */
 export function confirmedLimit(
-  cluster: Description,
+  described: Description,
   found: FoundLimit,
   demandAt: (bytes: number) => Demand,
   floor: () => number,
 ): FoundLimit {
-  const usage = doubtfulRepair(cluster, found);
+  const usage = doubtfulRepair(described, found);
   if (usage === undefined) return found;
   const { most } = found.limit;
   let exceeds = most.mid * (1 - precision);
-  if (endsEachRepair(withDemand(cluster, demandAt(exceeds)))) return found;
+  if (endsEachRepair(withDemand(described, demandAt(exceeds)))) return found;
   let fits = floor();
   if (fits === 0 || fits >= exceeds) return found;
   // The search's own error adds to that of the sample, so it must be smaller.
   while (exceeds > fits * (1 + precision / 2)) {
     const middle = (fits + exceeds) / 2;
-    if (endsEachRepair(withDemand(cluster, demandAt(middle)))) fits = middle;
+    if (endsEachRepair(withDemand(described, demandAt(middle)))) fits = middle;
     else exceeds = middle;
   }
   const lowered = lazyInterval((end) => Number(((most[end] * fits) / most.mid).toPrecision(4)));
@@ -64,11 +64,11 @@ export function confirmedLimit(
  * Returns the disk use of the fullest repair in which one of several unequal disks must take a replica of most Regions.
  * Only small clusters have one. It may stop early even if the formulas find their limit elsewhere.
  */
-function doubtfulRepair(cluster: Description, { way, demand, scale }: FoundLimit): Shortfall | undefined {
-  const fleet = fleetInService(cluster);
+function doubtfulRepair(described: Description, { way, demand, scale }: FoundLimit): Shortfall | undefined {
+  const fleet = fleetInService(described);
   if (way !== 'anywhere' || scale === 0 || !hasUnequalDisks(fleet)) return undefined;
   const today = { month: 0, end: 'mid' } as const;
-  return [...usagesOf(cluster, demand, 'mid', way).values()]
+  return [...usagesOf(described, demand, 'mid', way).values()]
     .filter(
       ({ component, resource, failure }) => component === 'tikv' && resource === 'disk-space' && failure,
     )
@@ -78,11 +78,11 @@ function doubtfulRepair(cluster: Description, { way, demand, scale }: FoundLimit
     );
 }
 
-function endsEachRepair(cluster: Description): boolean {
-  const models = modelsToJudge(cluster, 'sample');
+function endsEachRepair(described: Description): boolean {
+  const models = modelsToJudge(described, 'sample');
   return (
     models === undefined ||
-    toEnd(findingWantedExamples(cluster)).every((domain) => {
+    toEnd(findingWantedExamples(described)).every((domain) => {
       if (!isRoomAskedFor(models[0], [domain], 'anywhere')) return true;
       const obstacle = repairAfter(models, [domain], undefined, 'anywhere');
       return obstacle?.component !== 'tikv' || obstacle.cause !== 'no-room';
@@ -91,21 +91,21 @@ function endsEachRepair(cluster: Description): boolean {
 }
 
 /** Returns the cluster with the data of `demand`, which PD has balanced. Other files keep their space. */
-function withDemand(cluster: Description, demand: Demand): Description {
-  const { view } = cluster;
+function withDemand(described: Description, demand: Demand): Description {
+  const { view } = described;
   const data = dataOf(demand, view.config.regionLimits.splitSizeMib * mib);
   const fill = plannedFill({ data, copies: demand.subject.copies }, demand.subject.shapes.tikv.count);
   const colocated = new Map(
-    [...storeDisks(cluster)].map(([id, { otherBytes }]) => [id, { bytes: otherBytes, growingBytes: 0 }]),
+    [...storeDisks(described)].map(([id, { otherBytes }]) => [id, { bytes: otherBytes, growingBytes: 0 }]),
   );
-  const filled = cluster.stores.map((one) => {
+  const filled = described.stores.map((one) => {
     if (one.node.role !== 'tikv') return one;
-    const sharing = storesOnSameDisk(cluster.stores, one).length;
+    const sharing = storesOnSameDisk(described.stores, one).length;
     return { ...one, store: { ...one.store, ...filledStoreFigures(one.store.capacityBytes, fill, sharing) } };
   });
   const stores = withColocatedBytes(filled, colocated);
   return {
-    ...cluster,
+    ...described,
     ...{ demand, data, stores, colocated, dumps: [], regions: undefined },
     storeById: new Map(stores.map((one) => [one.store.id, one])),
     view: clusterView({ ...view, stores: stores.map(({ store }) => store) }),

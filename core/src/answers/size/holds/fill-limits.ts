@@ -63,8 +63,8 @@ const sameLimit = 1.01;
 const notableLogShare = 0.2;
 
 /** Returns the limits that differ, the lowest first. `planned` is the room under the plan's own objective. */
-export function fillLimitsOf(cluster: Description, planned: Room): Unrendered<FillLimits> {
-  const all = repairWays.flatMap((way) => roomOf(cluster, way) ?? []);
+export function fillLimitsOf(described: Description, planned: Room): Unrendered<FillLimits> {
+  const all = repairWays.flatMap((way) => roomOf(described, way) ?? []);
   // Once a disk is at its limit with all nodes up, giving up the repair gains nothing.
   const rooms = all.filter((room, index) => {
     const lower = all[index - 1];
@@ -73,15 +73,15 @@ export function fillLimitsOf(cluster: Description, planned: Room): Unrendered<Fi
       (room.usedBytes > sameLimit * lower.usedBytes && sameLimit * lower.fill < lower.found.usage.limit)
     );
   });
-  const note = mysqlSentence(cluster, planned);
+  const note = mysqlSentence(described, planned);
   const [lowest, deciding] = [rooms[0], rooms.at(-2)];
   if (lowest === undefined || deciding === undefined) return { title: fillAdvice(planned), rows: [], note };
   const ownRoom = rooms.findLast(({ usedBytes }) => usedBytes <= sameLimit * planned.usedBytes);
-  const { family } = dataUnitOf(cluster.demand);
+  const { family } = dataUnitOf(described.demand);
   const anywhere = rooms.find(({ found }) => found.way === 'anywhere');
-  const lost = lostLevel(cluster, deciding);
+  const lost = lostLevel(described, deciding);
   return {
-    title: message(lost === lostLevel(cluster, lowest) ? messages.title : messages.titleOfSeveral, {
+    title: message(lost === lostLevel(described, lowest) ? messages.title : messages.titleOfSeveral, {
       lost,
       count: sum(planned.allUp.map(({ count }) => count)),
     }),
@@ -89,8 +89,8 @@ export function fillLimitsOf(cluster: Description, planned: Room): Unrendered<Fi
       const { fill, usedBytes } = room === ownRoom ? planned : room;
       const effect =
         room.found.way === 'replace'
-          ? effectWithoutRoom(cluster)
-          : repairEffect(cluster, room, lowest, anywhere);
+          ? effectWithoutRoom(described)
+          : repairEffect(described, room, lowest, anywhere);
       return { repair: room.found.way, fill, usedBytes, isPlanned: room === ownRoom, effect };
     }),
     note: paragraph([
@@ -105,9 +105,9 @@ export function fillLimitsOf(cluster: Description, planned: Room): Unrendered<Fi
 }
 
 /** Explains the highest fill, which is 79 % by default. Returns undefined if that is not PD's limit less the placeholder file. */
-export function ceilingSentence(cluster: Description): Message | undefined {
-  const [{ lowSpace }, rest] = [diskLimitsOf(cluster), lowSpaceShare(cluster.demand)];
-  const limit = roomOf(cluster)?.found.usage.limit ?? 0;
+export function ceilingSentence(described: Description): Message | undefined {
+  const [{ lowSpace }, rest] = [diskLimitsOf(described), lowSpaceShare(described.demand)];
+  const limit = roomOf(described)?.found.usage.limit ?? 0;
   if (rest === lowSpace || Math.abs(limit - rest) > 0.001) return undefined;
   return message(messages.ceiling, {
     limit: printShare(lowSpace),
@@ -143,13 +143,18 @@ export function mysqlSentence({ demand }: Description, { usedBytes, allUp, found
   return paragraph([sentence, message(messages.raftLog, { bytes: printBytes(logBytes, family, 'rough') })]);
 }
 
-function repairEffect(cluster: Description, room: Room, inPlace: Room, anywhere: Room | undefined): Message {
-  const level = anywhere && overflowingLevel(cluster, inPlace, anywhere.usedBytes);
-  const all = repairableData(fleetInService(cluster).rules) === 'all' ? effects.all : effects.some;
+function repairEffect(
+  described: Description,
+  room: Room,
+  inPlace: Room,
+  anywhere: Room | undefined,
+): Message {
+  const level = anywhere && overflowingLevel(described, inPlace, anywhere.usedBytes);
+  const all = repairableData(fleetInService(described).rules) === 'all' ? effects.all : effects.some;
   if (level === undefined) return message(room === inPlace ? all : effects.fills);
-  const args = { level: levelName(level), lost: lostLevel(cluster, inPlace) };
+  const args = { level: levelName(level), lost: lostLevel(described, inPlace) };
   if (room === inPlace) return message(effects.within, args);
-  return message(cluster.demand.subject.replicas <= 3 ? effects.offline : effects.closer, args);
+  return message(described.demand.subject.replicas <= 3 ? effects.offline : effects.closer, args);
 }
 
 function effectWithoutRoom({ demand: { subject } }: Description): Message {
@@ -159,8 +164,8 @@ function effectWithoutRoom({ demand: { subject } }: Description): Message {
 }
 
 /** Returns the level that PD leaves when it repairs the loss that sets the limit `inPlace`, with `usedBytes` on all disks. */
-function overflowingLevel(cluster: Description, inPlace: Room, usedBytes: number): string | undefined {
-  const { rules } = fleetInService(cluster);
+function overflowingLevel(described: Description, inPlace: Room, usedBytes: number): string | undefined {
+  const { rules } = fleetInService(described);
   const groups = [...new Set(inPlace.serving.map(({ group }) => group))];
   const replicaBytes = usedBytes / replicasOn(inPlace.allUp);
   return overflowOf(

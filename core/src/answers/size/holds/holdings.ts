@@ -62,35 +62,35 @@ const messages = {
 const assumedDiskText = printBytes(advisedShapes.physical.tikv.diskBytes);
 
 /** Returns the holdings of TiKV, TiDB and TiFlash. A component has none if its load is known. */
-export const holdingsOf = remembered((cluster: Description): Unrendered<Holding>[] => {
-  const { demand } = cluster;
+export const holdingsOf = remembered((described: Description): Unrendered<Holding>[] => {
+  const { demand } = described;
   const { workload, shapes, isTikvAlone } = demand.subject;
-  if (!canTellHoldings(cluster)) return [];
+  if (!canTellHoldings(described)) return [];
   const holding = (component: 'tikv' | 'tidb', of: Holding['of'], words: HoldingWords | undefined) =>
-    words === undefined ? [] : [{ component, of, assumed: assumedTexts(cluster, component), ...words }];
+    words === undefined ? [] : [{ component, of, assumed: assumedTexts(described, component), ...words }];
   const server = isTikvAlone ? 'tikv' : 'tidb';
   const lacksQps = shapes[server].count > 0 && !workload.knowsQueries && !knowsLoad(demand, server);
   return [
-    ...(workload.knowsData ? [] : holding('tikv', 'data', dataWords(cluster))),
-    ...(lacksQps ? holding(server, 'qps', qpsWords(cluster, server)) : []),
-    ...tiflashHoldings(cluster),
+    ...(workload.knowsData ? [] : holding('tikv', 'data', dataWords(described))),
+    ...(lacksQps ? holding(server, 'qps', qpsWords(described, server)) : []),
+    ...tiflashHoldings(described),
   ];
 });
 
 /** Returns a few words on the data that TiKV holds, also if the data is known. It is undefined if there is no figure. */
-export function heldDataOf(cluster: Description): HoldingWords['titles'][number] | undefined {
-  const words = canTellHoldings(cluster) ? dataWords(cluster) : undefined;
-  const limit = words?.estimate && assumedHeadroomOf(cluster).data;
+export function heldDataOf(described: Description): HoldingWords['titles'][number] | undefined {
+  const words = canTellHoldings(described) ? dataWords(described) : undefined;
+  const limit = words?.estimate && assumedHeadroomOf(described).data;
   if (!limit) return undefined;
-  const headline = message(messages.holds, { amount: mostData(cluster, limit) });
+  const headline = message(messages.holds, { amount: mostData(described, limit) });
   return words.unknown ? message(sharedWords.assumed, { headline }) : headline;
 }
 
 /** Prints a limit on the data in the cluster's unit. The space on disk needs no guess of the compression, so it is no range. */
-function mostData(cluster: Description, { most }: HeadroomLimit): Message {
-  const unit = dataUnitOf(cluster.demand);
+function mostData(described: Description, { most }: HeadroomLimit): Message {
+  const unit = dataUnitOf(described.demand);
   return unit.kind === 'sizeOnDisk'
-    ? message(messages.onDisk, { bytes: printMostData(cluster) })
+    ? message(messages.onDisk, { bytes: printMostData(described) })
     : dataRange(most, unit);
 }
 
@@ -99,9 +99,9 @@ function canTellHoldings({ demand: { subject } }: Description): boolean {
 }
 
 /** Prints the space that TiKV's disks may fill, such as `7.1 TB`. It is empty if the disks stay unknown. */
-export function printMostData(cluster: Description): string {
-  const room = roomOf(assumedHeadroomOf(cluster).equipped);
-  return room ? printMostBytes(room.usedBytes, dataUnitOf(cluster.demand).family) : '';
+export function printMostData(described: Description): string {
+  const room = roomOf(assumedHeadroomOf(described).equipped);
+  return room ? printMostBytes(room.usedBytes, dataUnitOf(described.demand).family) : '';
 }
 
 /**
@@ -124,38 +124,40 @@ export const printWholeQps = (qps: number) => printNumber(Number(qps.toPrecision
 
 const printQps = (qps: number) => printThousands(Number(qps.toPrecision(2)));
 
-function assumedOf(cluster: Description, resource: 'cpu' | 'disk', role: string): AssumedValue[] {
-  return assumedHeadroomOf(cluster).assumed.filter(
+function assumedOf(described: Description, resource: 'cpu' | 'disk', role: string): AssumedValue[] {
+  return assumedHeadroomOf(described).assumed.filter(
     ({ path, nodes }) => path[2] === resource && nodes.some((node) => node.role === role),
   );
 }
 
-function assumedTexts(cluster: Description, role: 'tikv' | 'tidb'): (Message | string)[] {
+function assumedTexts(described: Description, role: 'tikv' | 'tidb'): (Message | string)[] {
   return [
-    ...(assumedOf(cluster, 'cpu', role).length > 0 ? [message(messages.cores, { cores: assumedCores })] : []),
-    ...(assumedOf(cluster, 'disk', role).length > 0 ? [assumedDiskText] : []),
+    ...(assumedOf(described, 'cpu', role).length > 0
+      ? [message(messages.cores, { cores: assumedCores })]
+      : []),
+    ...(assumedOf(described, 'disk', role).length > 0 ? [assumedDiskText] : []),
   ];
 }
 
-function dataWords(cluster: Description): HoldingWords | undefined {
-  const { subject } = cluster.demand;
-  const { data: limit, equipped } = assumedHeadroomOf(cluster);
+function dataWords(described: Description): HoldingWords | undefined {
+  const { subject } = described.demand;
+  const { data: limit, equipped } = assumedHeadroomOf(described);
   const lacking = storesWithoutDisk(subject, 'tikv');
   const [store] = lacking;
   const room = limit && roomOf(equipped);
   if (limit === null || room === null) return store && askingWords('disk', store);
-  const reserve = reserveShortageOf(cluster);
+  const reserve = reserveShortageOf(described);
   if (reserve !== undefined) {
     const { headline, cure } = reserve;
     const titles = [headline, message(headline.template.short ?? headline.template)];
     return { ...exhaustedWords(limit), titles, tooltip: cure, arithmetic: [cure] };
   }
   if (limit.most.mid === 0) return exhaustedWords(limit);
-  const { family } = dataUnitOf(cluster.demand);
+  const { family } = dataUnitOf(described.demand);
   const range = printBytesRange(inMysql(room.found), family);
-  const fits = message(messages.fits, { amount: mostData(cluster, limit) });
+  const fits = message(messages.fits, { amount: mostData(described, limit) });
   const words = {
-    amount: message(messages.onDisk, { bytes: printMostData(cluster) }),
+    amount: message(messages.onDisk, { bytes: printMostData(described) }),
     estimate: message(messages.mysql, { range }),
     advice: fillAdvice(room),
     tooltip: paragraph([
@@ -172,7 +174,7 @@ function dataWords(cluster: Description): HoldingWords | undefined {
     ],
     arithmetic: dataArithmetic(equipped, room, family),
   };
-  const brief = message(messages.room, { bytes: printMostData(cluster) });
+  const brief = message(messages.room, { bytes: printMostData(described) });
   if (store === undefined) return { ...words, titles: [fits, brief] };
   const condition =
     lacking.length === subject.shapes.tikv.count ? messages.ifEachHas : sharedWords.ifOtherDisks;
@@ -187,9 +189,9 @@ function dataWords(cluster: Description): HoldingWords | undefined {
   };
 }
 
-function qpsWords(cluster: Description, server: 'tikv' | 'tidb'): HoldingWords | undefined {
-  const { subject } = cluster.demand;
-  const { qps: limit, equipped } = assumedHeadroomOf(cluster);
+function qpsWords(described: Description, server: 'tikv' | 'tidb'): HoldingWords | undefined {
+  const { subject } = described.demand;
+  const { qps: limit, equipped } = assumedHeadroomOf(described);
   const lacking = nodesWithoutCores(subject);
   // The title has room for one assumption. That of the component which sets the limit matters most.
   const node = lacking.find(({ role }) => role === limit?.component) ?? lacking[0];
@@ -211,7 +213,9 @@ function qpsWords(cluster: Description, server: 'tikv' | 'tidb'): HoldingWords |
       ...namesOf(limit),
     }),
   ];
-  const [cores, otherCores] = new Set(node && assumedOf(cluster, 'cpu', node.role).map(({ value }) => value));
+  const [cores, otherCores] = new Set(
+    node && assumedOf(described, 'cpu', node.role).map(({ value }) => value),
+  );
   const brief = message(limit.component === server ? messages.servesAbout : messages.allows, {
     qps: printWholeQps(limit.most.mid),
     name: componentNames[limit.component],

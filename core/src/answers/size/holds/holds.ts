@@ -21,13 +21,13 @@ export interface AssumedHeadroom extends Headroom {
 }
 
 /** Returns the limits on data and QPS with the assumptions on which they rest. */
-export const assumedHeadroomOf = remembered((cluster: Description): AssumedHeadroom => {
-  const { subject } = cluster.demand;
+export const assumedHeadroomOf = remembered((described: Description): AssumedHeadroom => {
+  const { subject } = described.demand;
   if (subject.shapes.tikv.count === 0 || unreadForCounts(subject.plan) !== undefined)
-    return { data: null, qps: null, assumed: [], equipped: cluster };
+    return { data: null, qps: null, assumed: [], equipped: described };
   const servesQueries = subject.shapes.tidb.count > 0 || subject.isTikvAlone;
   const assumed = [...assumedDisks(subject, 'tikv'), ...(servesQueries ? assumedCpu(subject) : [])];
-  const equipped = withAssumed(cluster, assumed);
+  const equipped = withAssumed(described, assumed);
   const headroom = headroomOf(equipped);
   return withFields(
     { assumed, equipped },
@@ -36,8 +36,8 @@ export const assumedHeadroomOf = remembered((cluster: Description): AssumedHeadr
 });
 
 /** Returns the key `holds` of the answers of `size` and `compare`. Each search runs when its first figure is read. */
-export function holdsOf(cluster: Description): Unrendered<Holds> {
-  const headroom = assumedHeadroomOf(cluster);
+export function holdsOf(described: Description): Unrendered<Holds> {
+  const headroom = assumedHeadroomOf(described);
   const { assumed, equipped } = headroom;
   const ofRoom =
     <Figure>(read: (room: Room) => Figure) =>

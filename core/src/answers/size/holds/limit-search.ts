@@ -76,11 +76,11 @@ const maxSteps = 48;
  * finds at once. But PD fills unequal disks unevenly, so their use bends. Unless the trials show a straight line, the
  * search goes on until one value fits and a slightly larger one does not.
  */
-export function searchLimit(cluster: Description, search: LimitSearch): FoundLimit | null {
+export function searchLimit(described: Description, search: LimitSearch): FoundLimit | null {
   const { way } = search;
   const trialAt = (value: number): Trial => {
     const demand = search.demandAt(value);
-    return { value, demand, usages: usagesOf(cluster, demand, 'mid', way) };
+    return { value, demand, usages: usagesOf(described, demand, 'mid', way) };
   };
   const start = search.today || search.start;
   const first = trialAt(start);
@@ -88,7 +88,7 @@ export function searchLimit(cluster: Description, search: LimitSearch): FoundLim
   const found = (most: number, at: Trial, usage: Shortfall, lines: readonly UseLine[]): FoundLimit => ({
     limit: {
       most: lazyInterval((end) =>
-        Number((end === 'mid' ? most : atEnd(cluster, at, lines, end, way)).toPrecision(4)),
+        Number((end === 'mid' ? most : atEnd(described, at, lines, end, way)).toPrecision(4)),
       ),
       today: search.today || null,
       component: usage.component,
@@ -175,16 +175,16 @@ function explaining(first: UseLine, lines: readonly UseLine[]): Shortfall {
 
 /** Returns the limit at one end of its range. The high end of the uses gives the low end of the limit. */
 function atEnd(
-  cluster: Description,
+  described: Description,
   near: Trial,
   lines: readonly UseLine[],
   end: End,
   way: RepairWay,
 ): number {
-  const usagesAtEnd = usagesOf(cluster, near.demand, end === 'low' ? 'high' : 'low', way);
+  const usagesAtEnd = usagesOf(described, near.demand, end === 'low' ? 'high' : 'low', way);
   // The factor by which a use at that end differs from its middle estimate.
   const factorOf = (key: string) => useOf(usagesAtEnd.get(key)) / useOf(near.usages.get(key)) || 1;
-  const bends = hasUnequalDisks(fleetInService(cluster));
+  const bends = hasUnequalDisks(fleetInService(described));
   const linesByKey = new Map(lines.map((line) => [line.key, line]));
   const limitOf = ({ key, usage, quantityAtLimit }: UseLine): number => {
     // A Raft log that is not yet purged grows in steps, which two close trials do not show.
@@ -231,15 +231,22 @@ function useOf(usage: Shortfall | undefined): number {
 const usageCache = rememberedPair((_: Description, _demand: Demand) => new Map<string, Trial['usages']>());
 
 /** Returns the uses of a trial by their keys. */
-export function usagesOf(cluster: Description, demand: Demand, end: End, way: RepairWay): Trial['usages'] {
-  return cached(usageCache(cluster, demand), `${end} ${way}`, () => knownUsages(cluster, demand, end, way));
+export function usagesOf(described: Description, demand: Demand, end: End, way: RepairWay): Trial['usages'] {
+  return cached(usageCache(described, demand), `${end} ${way}`, () =>
+    knownUsages(described, demand, end, way),
+  );
 }
 
 /** Returns the uses on known hardware. A use has the same key under every demand, so that trials can be compared. */
-function knownUsages(cluster: Description, demand: Demand, end: End, way: RepairWay): Map<string, Shortfall> {
+function knownUsages(
+  described: Description,
+  demand: Demand,
+  end: End,
+  way: RepairWay,
+): Map<string, Shortfall> {
   const { shapes } = demand.subject;
   const usages = judgedUsages(
-    fleetInService(cluster),
+    fleetInService(described),
     withoutGuessedDisks(demand),
     { month: 0, end },
     undefined,

@@ -42,17 +42,17 @@ const messages = {
 const countOf = (disks: readonly Disks[]) => sum(disks.map(({ count }) => count));
 
 /** Returns the sentence. It names the resource, the zone or the kind of store that sets the limit, if one of them does. */
-export function limitSentence(cluster: Description, room: Room): Message {
+export function limitSentence(described: Description, room: Room): Message {
   const { found, allUp, serving, fullest } = room;
   const { failure } = found.usage;
   if (fullest.length === 0) return message(messages.resource, namesOf(found.limit));
   const isAllUp = failure === undefined;
-  const args = { lost: lostLevel(cluster, room), count: countOf(fullest) };
+  const args = { lost: lostLevel(described, room), count: countOf(fullest) };
   if (found.leavesRoomUnused) return message(messages.unused, args);
   if (fullest.length === serving.length) {
     if (!isAllUp) return message(messages.others, args);
-    if (repairableData(fleetInService(cluster).rules) === 'none') return message(messages.noQuorum);
-    return message(countOf(allUp) <= cluster.demand.subject.copies ? messages.whole : messages.even);
+    if (repairableData(fleetInService(described).rules) === 'none') return message(messages.noQuorum);
+    return message(countOf(allUp) <= described.demand.subject.copies ? messages.whole : messages.even);
   }
   // The group of the machine that has lost a store is the only one with a single machine and a missing process.
   const hasLostStore = ({ group }: Disks) =>

@@ -33,16 +33,16 @@ export interface Room {
 const today = { month: 0, end: 'mid' } as const;
 
 /** Returns the room under a value of `objectives.repair`, by default the plan's. It is null if the disks are unknown. */
-export function roomOf(cluster: Description, wanted?: RepairWay): Room | null {
-  const found = dataLimitOf(cluster, wanted);
-  return found && roomAt(cluster, found);
+export function roomOf(described: Description, wanted?: RepairWay): Room | null {
+  const found = dataLimitOf(described, wanted);
+  return found && roomAt(described, found);
 }
 
-const roomAt = rememberedPair((cluster: Description, found: FoundLimit): Room => {
+const roomAt = rememberedPair((described: Description, found: FoundLimit): Room => {
   const { usage, demand, scale, slack } = found;
-  const fleet = fleetInService(cluster);
+  const fleet = fleetInService(described);
   const allUp = disksIn(situationAllUp(fleet));
-  const usedBytes = usedBytesAt(cluster, found);
+  const usedBytes = usedBytesAt(described, found);
   const replicas = replicasOn(allUp);
   const isOfDisks = usage.component === 'tikv' && usage.resource === 'disk-space';
   const serving = isOfDisks ? disksIn(situationBehind(fleet, demand, today, usage, found.way)) : [];
@@ -61,10 +61,10 @@ const roomAt = rememberedPair((cluster: Description, found: FoundLimit): Room =>
 });
 
 /** Returns the used space of all TiKV at a limit on the data, in bytes. */
-export function usedBytesAt(cluster: Description, { demand, scale, slack }: FoundLimit): number {
+export function usedBytesAt(described: Description, { demand, scale, slack }: FoundLimit): number {
   const work = diskWorkOf(demand, 'tikv');
   if (work === undefined || scale === 0) return 0;
-  const disks = disksIn(situationAllUp(fleetInService(cluster)));
+  const disks = disksIn(situationAllUp(fleetInService(described)));
   const stores = sum(disks.map(({ count }) => count));
   // A cluster with fewer stores than replicas does not have all replicas.
   const replicaBytes = (scale * work.amount(today, stores) * replicasOn(disks)) / work.copies;

@@ -44,8 +44,8 @@ const trialBytes = 1e12;
 const usualReplicas = 2;
 
 /** Returns one holding for each kind of TiFlash node that the cluster has. Empty if TiFlash's data is known. */
-export function tiflashHoldings(cluster: Description): Unrendered<Holding>[] {
-  const { subject, sheet } = cluster.demand;
+export function tiflashHoldings(described: Description): Unrendered<Holding>[] {
+  const { subject, sheet } = described.demand;
   if (subject.shapes.tiflash.count === 0 || sheet.value('tiflash_storage')?.mid) return [];
   const kinds = [
     ['tiflash', diskWords],
@@ -54,27 +54,27 @@ export function tiflashHoldings(cluster: Description): Unrendered<Holding>[] {
   ] as const;
   return kinds.flatMap(([component, wordsOf]) => {
     const { length } = instancesOf(subject.cluster, component);
-    const words = length > 0 ? wordsOf(cluster, Math.min(length, usualReplicas)) : undefined;
+    const words = length > 0 ? wordsOf(described, Math.min(length, usualReplicas)) : undefined;
     return words === undefined ? [] : [{ component, of: 'data', assumed: [], ...words }];
   });
 }
 
 /** Describes the cluster with the trial table. `factor` is the stored bytes of one replica for each byte of data. */
-function withTrialTable(cluster: Description, copies: number, assumed: readonly AssumedValue[] = []) {
-  const trial = withAssumed(cluster, assumed, [
+function withTrialTable(described: Description, copies: number, assumed: readonly AssumedValue[] = []) {
+  const trial = withAssumed(described, assumed, [
     { name: 'trial', size: printBytes(trialBytes), tiflash: copies },
   ]);
   return { trial, factor: (trial.demand.sheet.value('tiflash_storage')?.mid ?? 0) / (trialBytes * copies) };
 }
 
 function diskWords(
-  cluster: Description,
+  described: Description,
   copies: number,
 ): (HoldingWords & { assumed?: string[] }) | undefined {
-  const { subject } = cluster.demand;
+  const { subject } = described.demand;
   const lacking = storesWithoutDisk(subject, 'tiflash');
   const [store] = lacking;
-  const { trial, factor } = withTrialTable(cluster, copies, assumedDisks(subject, 'tiflash'));
+  const { trial, factor } = withTrialTable(described, copies, assumedDisks(subject, 'tiflash'));
   const disks = spaceBudgetsOf(trial, 0).filter(({ components }) => components.includes('tiflash'));
   const bytes =
     trialBytes * Math.min(...disks.map(({ totalBytes, leastBytes }) => (totalBytes ?? 0) / leastBytes));
@@ -102,8 +102,8 @@ function diskWords(
 }
 
 /** A bucket has no limit, so its holding is the space that a table takes in it. */
-function bucketWords(cluster: Description, count: number): HoldingWords {
-  const { factor } = withTrialTable(cluster, count);
+function bucketWords(described: Description, count: number): HoldingWords {
+  const { factor } = withTrialTable(described, count);
   const stored = trialBytes * count * factor;
   const bytes = printBytes(stored, 'decimal', 'rough');
   return {

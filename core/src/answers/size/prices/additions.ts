@@ -15,15 +15,15 @@ const sentence = tr('{more} {component} {due}, {count} in all');
 
 /** Returns the steps of the orders with their dates and prices. */
 export function additionsOf(
-  cluster: Description,
+  described: Description,
   orders: readonly Order[],
   horizon: number,
   today: string | undefined,
 ): Unrendered<Addition>[] {
-  return allStepsOf(cluster, orders, horizon).map((step) => {
+  return allStepsOf(described, orders, horizon).map((step) => {
     const { component, month, more, count, daysLeft } = step;
     const order = orders.find((one) => one.component === component);
-    const price = order && newNodePrice(order, cluster.demand.subject);
+    const price = order && newNodePrice(order, described.demand.subject);
     return {
       ...step,
       date: dateAfter(today, month),

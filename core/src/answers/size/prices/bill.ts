@@ -30,23 +30,23 @@ const serviceCostFormulas = { s3: 'object_cost', traffic: 'traffic_cost', backup
  * Returns the bill of `month` in the plan's currency, for the nodes that the files list. Empty if a machine or the
  * traffic has no price, so that no part of a bill passes for the whole.
  */
-export function billOf(cluster: Description, month: number): BillLine[] {
-  return hasUnpricedTraffic(cluster) ? [] : pricedLines(cluster, month);
+export function billOf(described: Description, month: number): BillLine[] {
+  return hasUnpricedTraffic(described) ? [] : pricedLines(described, month);
 }
 
 /** Returns the bill, even if it lacks the traffic between regions. The caller must then say so. */
-export function pricedLines(cluster: Description, month: number): BillLine[] {
-  const machineCosts = listedCosts(cluster.demand.subject);
+export function pricedLines(described: Description, month: number): BillLine[] {
+  const machineCosts = listedCosts(described.demand.subject);
   if (machineCosts === undefined) return [];
   return [
     ...[...machineCosts].map(([what, cost]) => machineLine(what, cost)),
-    ...serviceLines(cluster, month),
+    ...serviceLines(described, month),
   ];
 }
 
 /** Returns the total of the bill of `month`, or undefined if the bill is empty. */
-export function monthlyPrice(cluster: Description, month = plannedMonths(cluster)): number | undefined {
-  const bill = billOf(cluster, month);
+export function monthlyPrice(described: Description, month = plannedMonths(described)): number | undefined {
+  const bill = billOf(described, month);
   return bill.length === 0 ? undefined : totalOf(bill);
 }
 
@@ -107,10 +107,10 @@ export function machineLine(what: BillLine['what'], cost: number): BillLine {
  * Returns the costs in `month` other than machines, each as a low, middle and high estimate. A service without a
  * price has no line.
  */
-export function serviceLines(cluster: Description, month: number): BillLine[] {
-  const { s3, traffic } = cluster.demand.subject.plan?.prices ?? {};
+export function serviceLines(described: Description, month: number): BillLine[] {
+  const { s3, traffic } = described.demand.subject.plan?.prices ?? {};
   if ((s3 ?? traffic) === undefined) return [];
-  const sheet = backupSheet(cluster, month);
+  const sheet = backupSheet(described, month);
   return (['s3', 'traffic', 'backups'] as const).flatMap((what) => {
     const cost = sheet.value(serviceCostFormulas[what]);
     return cost !== undefined && cost.mid > 0

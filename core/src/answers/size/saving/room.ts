@@ -25,12 +25,12 @@ export interface Cut {
 }
 
 /** Returns the largest cuts that the high estimates allow. Empty if they free too little, or if the counts rest on a guess. */
-export function largestCuts(cluster: Description, horizon: number): Cut[] {
-  const { workload, plan, shapes } = cluster.demand.subject;
+export function largestCuts(described: Description, horizon: number): Cut[] {
+  const { workload, plan, shapes } = described.demand.subject;
   if (!workload.knowsData || workload.isAssumedEmpty || !workload.knowsQueries || unreadForCounts(plan))
     return [];
   if (components.every((component) => shapes[component].count <= leastNodes)) return [];
-  const orders = proposedOrdersOf(cluster, horizon);
+  const orders = proposedOrdersOf(described, horizon);
   if (orders.some(({ short, outOfService }) => short || outOfService)) return [];
   const spareOf = ({ present, count }: Order, end: 'mid' | 'high') =>
     present - Math.max(leastNodes, count[end]);
@@ -38,28 +38,28 @@ export function largestCuts(cluster: Description, horizon: number): Cut[] {
     components.flatMap((component): Cut[] => {
       const order = orders.find((one) => one.component === component);
       if (order === undefined || spareOf(order, 'mid') <= 0) return [];
-      const steps = shrinkingSteps(cluster, component).filter(
+      const steps = shrinkingSteps(described, component).filter(
         ({ nodeDelta }) => -nodeDelta <= spareOf(order, end),
       );
       return steps.length === 0 ? [] : [{ component, machines: steps.length }];
     });
   // The high counts take another search, so the middle ones are asked first.
-  if (!freesEnough(cluster, cutsBy('mid'))) return [];
+  if (!freesEnough(described, cutsBy('mid'))) return [];
   // A saving keeps the room to rebuild all that must be survived. Those counts are no lower, so they are searched last.
-  const stricter = rebuildingAll(cluster);
-  if (stricter !== cluster) return largestCuts(stricter, horizon);
-  const isGuessed = guessesOf(cluster).some(
+  const stricter = rebuildingAll(described);
+  if (stricter !== described) return largestCuts(stricter, horizon);
+  const isGuessed = guessesOf(described).some(
     ({ component, resource }) =>
       (component === 'tikv' || component === 'tidb') && (resource === 'cpu' || resource === 'disk-space'),
   );
   const cuts = isGuessed ? [] : cutsBy('high');
-  return freesEnough(cluster, cuts) ? cuts : [];
+  return freesEnough(described, cuts) ? cuts : [];
 }
 
 /** Returns the numbers of machines that a cut may remove, the largest first. Zones that are equal today must stay equal. */
-export function evenCutsOf(cluster: Description, { component, machines }: Cut): number[] {
+export function evenCutsOf(described: Description, { component, machines }: Cut): number[] {
   const areEqual = (counts: readonly number[]) => new Set(counts).size === 1;
-  return shrinkingSteps(cluster, component)
+  return shrinkingSteps(described, component)
     .slice(0, machines)
     .flatMap(({ counts }, index) => {
       const alikeToday = groupBy(counts, ([{ present }]) => present);
@@ -70,21 +70,21 @@ export function evenCutsOf(cluster: Description, { component, machines }: Cut): 
 }
 
 /** Returns true if some cuts empty enough machines to be called a saving. */
-export function freesEnough(cluster: Description, cuts: readonly Cut[]): boolean {
-  const freed = freedNodes(cluster, cuts);
+export function freesEnough(described: Description, cuts: readonly Cut[]): boolean {
+  const freed = freedNodes(described, cuts);
   return cuts.some(({ component }) => {
     const isOwn = ({ role }: Node) => role === component;
-    return machineCount(freed.filter(isOwn)) >= leastShare * machineCount(cluster.nodes.filter(isOwn));
+    return machineCount(freed.filter(isOwn)) >= leastShare * machineCount(described.nodes.filter(isOwn));
   });
 }
 
 /** Returns the nodes of the machines that some cuts leave empty. A machine that still runs another role saves nothing. */
-export function freedNodes(cluster: Description, cuts: readonly Cut[]): Node[] {
+export function freedNodes(described: Description, cuts: readonly Cut[]): Node[] {
   const removed = cuts.flatMap(({ component, machines }) =>
-    nodesToRemove(cluster, shrinkingSteps(cluster, component)[machines - 1]?.counts ?? new Map()),
+    nodesToRemove(described, shrinkingSteps(described, component)[machines - 1]?.counts ?? new Map()),
   );
   const ids = new Set(removed.map(({ id }) => id));
-  const inUse = new Set(cluster.nodes.filter(({ id }) => !ids.has(id)).map(({ machine }) => machine));
+  const inUse = new Set(described.nodes.filter(({ id }) => !ids.has(id)).map(({ machine }) => machine));
   return removed.filter(({ machine }) => !inUse.has(machine));
 }
 

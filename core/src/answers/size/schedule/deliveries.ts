@@ -29,10 +29,10 @@ export interface Delivery extends Omit<Step, 'count'> {
 }
 
 /** Returns the deliveries of a cluster's orders within `horizon` months, the earliest first. */
-export function deliveriesOf(cluster: Description, orders: readonly Order[], horizon: number): Delivery[] {
-  const deliveries = allStepsOf(cluster, orders, horizon).flatMap((step) => {
-    const first = deliveryOf(cluster, step);
-    const staysOf = staysReader(cluster, step.component, horizon);
+export function deliveriesOf(described: Description, orders: readonly Order[], horizon: number): Delivery[] {
+  const deliveries = allStepsOf(described, orders, horizon).flatMap((step) => {
+    const first = deliveryOf(described, step);
+    const staysOf = staysReader(described, step.component, horizon);
     const nodeNumbers = Array.from({ length: step.more }, (_, index) => step.count - step.more + index + 1);
     const stays = nodeNumbers.flatMap((number) => staysOf(number, step.daysLeft));
     return [...groupBy(stays, ({ daysLeft, lastDay }) => `${daysLeft} ${lastDay}`).values()].map(
@@ -42,14 +42,14 @@ export function deliveriesOf(cluster: Description, orders: readonly Order[], hor
         if (daysLeft === step.daysLeft) return { ...first, ...nodes };
         const when = {
           month: Math.ceil((daysLeft + 1) / monthDays),
-          ...deadlineIn(daysLeft, cluster.demand),
+          ...deadlineIn(daysLeft, described.demand),
           fewestDaysLeft,
         };
         return {
           component: step.component,
           ...resourceField(step.resource),
           ...when,
-          ...eventAfter(cluster, daysLeft),
+          ...eventAfter(described, daysLeft),
           ...nodes,
           isRepeat: true,
         };
@@ -65,23 +65,23 @@ export function givesNodesBack({ demand }: Description): boolean {
 }
 
 /** Returns one step as a delivery that stays. */
-export function deliveryOf(cluster: Description, { count, ...step }: Step): Delivery {
+export function deliveryOf(described: Description, { count, ...step }: Step): Delivery {
   const { component, month, more, daysLeft } = step;
-  const counter = fastCountersOf(cluster).find((one) => one.component === component);
+  const counter = fastCountersOf(described).find((one) => one.component === component);
   const isShort = (time: number) => (counter?.count({ month: time, end: 'mid' }) ?? 0) > count - more;
-  const fastDays = (counter && firstTimeOf(isShort, cluster.demand.forecast, month)?.daysLeft) ?? daysLeft;
-  return { ...step, fewestDaysLeft: Math.min(daysLeft, fastDays), ...eventAfter(cluster, daysLeft) };
+  const fastDays = (counter && firstTimeOf(isShort, described.demand.forecast, month)?.daysLeft) ?? daysLeft;
+  return { ...step, fewestDaysLeft: Math.min(daysLeft, fastDays), ...eventAfter(described, daysLeft) };
 }
 
 /** Returns when the present nodes of a component run short of one resource, or undefined if not within `horizon` months. */
 export function dueForResource(
-  cluster: Description,
+  described: Description,
   component: Component,
   resource: Resource,
   horizon: number,
 ): Omit<Delivery, 'more'> | undefined {
-  const { demand } = cluster;
-  const counter = countersOf(cluster, demand).find((one) => one.component === component);
+  const { demand } = described;
+  const counter = countersOf(described, demand).find((one) => one.component === component);
   if (counter === undefined) return undefined;
   const firstTimeIn = (one: Demand, lastMonth: number) =>
     firstTimeOf(
@@ -100,7 +100,7 @@ export function dueForResource(
     month,
     ...deadlineIn(daysLeft, demand),
     fewestDaysLeft: Math.min(daysLeft, fastDays),
-    ...eventAfter(cluster, daysLeft),
+    ...eventAfter(described, daysLeft),
   };
 }
 
@@ -112,9 +112,9 @@ function eventAfter({ demand: { forecast } }: Description, daysLeft: number): Pi
 }
 
 /** Returns the counters at the high end of the growth, or none if the growth has no range. */
-const fastCountersOf = remembered((cluster: Description) => {
-  const fast = fastForecastOf(cluster.demand);
-  return fast ? countersOf(cluster, withForecast(cluster.demand, fast)) : [];
+const fastCountersOf = remembered((described: Description) => {
+  const fast = fastForecastOf(described.demand);
+  return fast ? countersOf(described, withForecast(described.demand, fast)) : [];
 });
 
 /** Returns the dates of a delivery. */

@@ -27,19 +27,19 @@ const statelessComponents: readonly Component[] = ['tidb', 'tiproxy', 'ticdc', '
  * `daysLeft`. A node leaves only if it is spare for three months and for the lead time, or until the horizon.
  */
 export function staysReader(
-  cluster: Description,
+  described: Description,
   component: Component,
   horizon: number,
 ): (number: number, daysLeft: number) => Stay[] {
-  const { demand } = cluster;
+  const { demand } = described;
   const endDay = Math.floor(horizon * monthDays);
   const spareDays = Math.max(Math.ceil(minMonthsApart * monthDays), leadDaysOf(demand.subject.plan));
   const events = statelessComponents.includes(component) ? demand.forecast.queries.events : [];
   const daysBeforeChange = [...new Set(events.flatMap(({ firstDay, lastDay }) => [firstDay - 1, lastDay]))]
     .filter((day) => day >= 0 && day < endDay)
     .sort((a, b) => a - b);
-  const expected = peakCounter(cluster, component, demand.forecast);
-  const fast = peakCounter(cluster, component, fastForecastOf(demand) ?? demand.forecast);
+  const expected = peakCounter(described, component, demand.forecast);
+  const fast = peakCounter(described, component, fastForecastOf(demand) ?? demand.forecast);
   const staysFrom = (number: number, daysLeft: number, fewestDaysLeft: number): Stay[] => {
     const lastDay = daysBeforeChange.find(
       (day) => day > daysLeft && expected(day + 1, Math.min(endDay, day + spareDays)) < number,
@@ -58,13 +58,13 @@ export function staysReader(
 
 /** Returns a function that gives the most nodes that a component needs from one day to another. */
 function peakCounter(
-  cluster: Description,
+  described: Description,
   component: Component,
   forecast: Forecast,
 ): (from: number, to: number) => number {
   const counters = new Map<number, Counter | undefined>();
   const counterFrom = (day: number) =>
-    countersOf(cluster, withForecast(cluster.demand, forecast, day)).find(
+    countersOf(described, withForecast(described.demand, forecast, day)).find(
       (one) => one.component === component,
     );
   return (from, to) =>

@@ -18,11 +18,11 @@ export const minMonthsApart = 3;
 export type Step = Omit<Addition, 'date' | 'sentence' | 'costPerMonth'>;
 
 /** Yields the steps of an order, the earliest first. Each is searched for only when it is asked for. */
-export function* stepsOf(cluster: Description, order: Order, horizon: number): Generator<Step> {
-  const { demand } = cluster;
+export function* stepsOf(described: Description, order: Order, horizon: number): Generator<Step> {
+  const { demand } = described;
   const { component, present, short } = order;
   if (short === null) return;
-  const neededIn = monthlyCount(order, countersOf(cluster, demand), horizon);
+  const neededIn = monthlyCount(order, countersOf(described, demand), horizon);
   let [countSoFar, guess] = [present, short.month];
   while (countSoFar < order.count.mid) {
     const isShort = (time: number) => neededIn(time) > countSoFar;
@@ -33,7 +33,7 @@ export function* stepsOf(cluster: Description, order: Order, horizon: number): G
     // The order knows when the present nodes end, also if that day has passed.
     const isKnown = countSoFar === present && short.month <= month;
     const daysLeft = isKnown ? short.daysLeft : daysLeftUntil(isShort, month, demand.forecast);
-    const cause = countSoFar === present ? firstReasonOf(order) : laterCause(cluster, order, daysLeft);
+    const cause = countSoFar === present ? firstReasonOf(order) : laterCause(described, order, daysLeft);
     const more = count - countSoFar;
     yield { component, month, more, count, ...deadlineIn(daysLeft, demand), ...resourceField(cause) };
     if (month + minMonthsApart > horizon) return;
@@ -42,9 +42,9 @@ export function* stepsOf(cluster: Description, order: Order, horizon: number): G
 }
 
 /** Returns what the nodes that an order has delivered until `lastDay` lack on the next day. */
-function laterCause(cluster: Description, order: Order, lastDay: number): Order['because'] {
-  const { demand } = cluster;
-  const counter = countersOf(cluster, demand).find(({ component }) => component === order.component);
+function laterCause(described: Description, order: Order, lastDay: number): Order['because'] {
+  const { demand } = described;
+  const counter = countersOf(described, demand).find(({ component }) => component === order.component);
   if (counter === undefined) return order.because;
   const { counts } = counter.smallest({ month: lastDay / monthDays, end: 'mid' });
   // Mean shares do not show the stores that PD's uneven placement needs.
@@ -55,15 +55,15 @@ function laterCause(cluster: Description, order: Order, lastDay: number): Order[
 const byDeadline = (a: Step, b: Step) => a.daysLeft - b.daysLeft || a.month - b.month;
 
 /** Returns all steps of the orders, the earliest first. */
-export function allStepsOf(cluster: Description, orders: readonly Order[], horizon: number): Step[] {
-  return orders.flatMap((order) => [...stepsOf(cluster, order, horizon)]).sort(byDeadline);
+export function allStepsOf(described: Description, orders: readonly Order[], horizon: number): Step[] {
+  return orders.flatMap((order) => [...stepsOf(described, order, horizon)]).sort(byDeadline);
 }
 
 /** Returns the first step of each order, the earliest first. */
-export function firstStepsOf(cluster: Description, orders: readonly Order[], horizon: number): Step[] {
+export function firstStepsOf(described: Description, orders: readonly Order[], horizon: number): Step[] {
   return orders
     .flatMap((order) => {
-      const [first] = stepsOf(cluster, order, horizon);
+      const [first] = stepsOf(described, order, horizon);
       return first ?? [];
     })
     .sort(byDeadline);

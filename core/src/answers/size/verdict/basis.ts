@@ -27,20 +27,20 @@ import { orderedCountsOf } from './accepted-orders';
 
 /** Returns the arithmetic of an order's count in `month`, or null if no resource decides it by mean shares. */
 export function basisOf(
-  cluster: Description,
+  described: Description,
   order: Order,
   month: number,
   today: string | undefined,
 ): Unrendered<Basis> | null {
   const { component, because: resource, present, each } = order;
-  const counter = countersOf(cluster, cluster.demand).find((one) => one.component === component);
+  const counter = countersOf(described, described.demand).find((one) => one.component === component);
   if (counter === undefined || resource === null || resource === 'failures' || order.costsQuorum) return null;
   const { search } = counter;
   const usesWith = (counts: Counts) =>
-    fleetUses(cluster, search.fleetWith(counts), month).filter(
+    fleetUses(described, search.fleetWith(counts), month).filter(
       ({ worst }) => worst.component === component && worst.resource === resource,
     );
-  const ordered = orderedCountsOf(cluster, counter, month);
+  const ordered = orderedCountsOf(described, counter, month);
   const smaller = search.fewer(ordered, component);
   const fewer = smaller && usesWith(smaller).find(isTooHigh);
   const own = fewer && sameLoadIn(usesWith(ordered), fewer);
@@ -48,7 +48,7 @@ export function basisOf(
   const todays = present > 0 && present < fewer.count ? sameLoadIn(usesWith(search.today), own) : undefined;
   const rows = [...(todays ? [todays] : []), fewer, own];
   const name = componentNames[component];
-  const stated = resource === 'disk-space' && component === 'tikv' && statedFillOf(cluster.demand.subject);
+  const stated = resource === 'disk-space' && component === 'tikv' && statedFillOf(described.demand.subject);
   const size = resource === 'cpu' ? each.cores : resource === 'disk-space' && !stated && each.diskBytes;
   // A screen has room for one worked example.
   const example = rows.filter((row) => useSum(row)?.isPlain === false).slice(0, 1);

@@ -57,9 +57,9 @@ export interface DiskOrder {
 }
 
 /** Returns the disks that the nodes of TiKV and TiFlash need in `month`, if no file gives their size. */
-export function diskOrdersOf(cluster: Description, month: number): DiskOrder[] {
-  const { subject } = cluster.demand;
-  const unknownDisks = spaceBudgetsOf(cluster, month).filter(
+export function diskOrdersOf(described: Description, month: number): DiskOrder[] {
+  const { subject } = described.demand;
+  const unknownDisks = spaceBudgetsOf(described, month).filter(
     ({ totalBytes, leastBytes }) => totalBytes === null && leastBytes > 0,
   );
   return storeComponents.flatMap((component) => {
@@ -78,8 +78,8 @@ export function diskOrdersOf(cluster: Description, month: number): DiskOrder[] {
 }
 
 /** Returns a message like `Each store needs a disk of at least 2.2 TB` for each order of disks. */
-export function diskOrderMessages(cluster: Description, month: number): Message[] {
-  return diskOrdersOf(cluster, month).map(({ component, bytes, scope }) => {
+export function diskOrderMessages(described: Description, month: number): Message[] {
+  return diskOrdersOf(described, month).map(({ component, bytes, scope }) => {
     const size = printBytes(bytes);
     if (scope !== undefined) return message(messages.one, { scope, size });
     if (component !== 'tikv') return message(messages.each, { name: componentNames[component], size });
@@ -92,22 +92,22 @@ export function diskOrderMessages(cluster: Description, month: number): Message[
  * are not reported, because the ordered nodes will add space.
  */
 export function diskCheck(
-  cluster: Description,
+  described: Description,
   horizon: number,
   orderedComponents: readonly Component[],
 ): Check {
-  const diskSizeMessage = openBesideShare(cluster) ?? diskOrderMessages(cluster, horizon)[0];
+  const diskSizeMessage = openBesideShare(described) ?? diskOrderMessages(described, horizon)[0];
   const smallDisk =
-    judgedByStanding(cluster, ['disk-space', 'tikv'], (one) =>
+    judgedByStanding(described, ['disk-space', 'tikv'], (one) =>
       smallDiskTrouble(one, horizon, orderedComponents),
-    ) ?? reserveTrouble(cluster);
+    ) ?? reserveTrouble(described);
   return {
     what: 'disks',
     trouble:
       smallDisk?.status === 'failed' || diskSizeMessage === undefined
         ? smallDisk
         : trouble('unknown', diskSizeMessage),
-    rests: [{ sources: missingKeys(cluster, horizon) }],
+    rests: [{ sources: missingKeys(described, horizon) }],
   };
 }
 
@@ -119,8 +119,8 @@ function openBesideShare({ demand: { subject, forecast } }: Description): Messag
 }
 
 /** Reports disks that TiKV's reserve fills. The budgets leave every disk a little room, so they miss that for tiny data. */
-function reserveTrouble(cluster: Description): Trouble | undefined {
-  const shortage = cluster.demand.subject.workload.knowsData ? reserveShortageOf(cluster) : undefined;
+function reserveTrouble(described: Description): Trouble | undefined {
+  const shortage = described.demand.subject.workload.knowsData ? reserveShortageOf(described) : undefined;
   return shortage && trouble('failed', shortage.headline);
 }
 
@@ -132,15 +132,15 @@ export function relievesDisk(ordered: readonly Component[], onDisk: readonly Com
 }
 
 /** Returns a note on how to state the unknown disks in the plan. */
-export function unknownDiskNotes(cluster: Description, horizon: number): Message[] {
-  const keys = missingKeys(cluster, horizon);
+export function unknownDiskNotes(described: Description, horizon: number): Message[] {
+  const keys = missingKeys(described, horizon);
   return keys.length === 0 ? [] : [message(messages.ask, { keys: keys.join(', ') })];
 }
 
 /** Returns the keys of the plan that would state the unknown disks. */
-function missingKeys(cluster: Description, horizon: number): string[] {
-  const roles = diskOrdersOf(cluster, horizon).map(({ component }) => roleOf(component));
-  if (openBesideShare(cluster)) roles.push('tikv');
+function missingKeys(described: Description, horizon: number): string[] {
+  const roles = diskOrdersOf(described, horizon).map(({ component }) => roleOf(component));
+  if (openBesideShare(described)) roles.push('tikv');
   return [...new Set(roles.map((role) => `hardware.${role}.disk`))];
 }
 
@@ -149,12 +149,12 @@ function missingKeys(cluster: Description, horizon: number): string[] {
  * otherwise a warning.
  */
 function smallDiskTrouble(
-  cluster: Description,
+  described: Description,
   horizon: number,
   orderedComponents: readonly Component[],
 ): Trouble | undefined {
   const fullDisksInMonth = (month: number) =>
-    spaceBudgetsOf(cluster, month).filter(
+    spaceBudgetsOf(described, month).filter(
       ({ status, components }) => status === 'failed' && !relievesDisk(orderedComponents, components),
     );
   const fullDisks = fullDisksInMonth(horizon);

@@ -13,13 +13,13 @@ import { lacksRoomForRepair } from './losses';
  * Returns the order with `short.guess` if the present nodes are enough at the low end of the guess. A shortage of today
  * is tried for today, and a later one for the `horizon`, which is in months.
  */
-export function markedIfGuessed(cluster: Description, order: Order, horizon: number): Order {
+export function markedIfGuessed(described: Description, order: Order, horizon: number): Order {
   const { component, short } = order;
   const resource = firstReasonOf(order);
   if (short === null || resource === null || resource === 'failures' || order.costsQuorum) return order;
-  const load = guessedLoadIn(cluster, resource, roleOf(component));
+  const load = guessedLoadIn(described, resource, roleOf(component));
   if (load === undefined) return order;
-  const low = atLowEnd(cluster);
+  const low = atLowEnd(described);
   const month = short.month === 0 ? 0 : horizon;
   const search = countersOf(low, low.demand).find((counter) => counter.component === component)?.search;
   // A repair that only fills one disk is a warning, so it proves no failure.
@@ -29,5 +29,5 @@ export function markedIfGuessed(cluster: Description, order: Order, horizon: num
       ?.lacks(search.today, low.demand, { month, end: 'mid' })
       .some((lack) => lack.component === component && (isMild || !('isFirstTarget' in lack))) ||
     (isMild && component === 'tikv' && lacksRoomForRepair(low, month));
-  return remains ? order : { ...order, short: { ...short, guess: guessOf(cluster, load) } };
+  return remains ? order : { ...order, short: { ...short, guess: guessOf(described, load) } };
 }

@@ -28,16 +28,16 @@ export interface LaterOrder {
 
 /** Returns that order. It is undefined if the `orders` of the horizon already add nodes, because those come first. */
 export function laterOrderOf(
-  cluster: Description,
+  described: Description,
   orders: readonly Order[],
   horizon: number,
   today: string | undefined,
 ): LaterOrder | undefined {
-  const { demand } = cluster;
+  const { demand } = described;
   const leadDays = leadDaysOf(demand.subject.plan);
   if (leadDays === 0 || !hasGrowth(demand) || orders.some(({ short }) => short !== null)) return undefined;
   const months = horizon + Math.ceil(leadDays / monthDays);
-  const [first] = firstStepsOf(cluster, ordersOf(cluster, months), months);
+  const [first] = firstStepsOf(described, ordersOf(described, months), months);
   if (first === undefined || first.daysToOrder > horizon * monthDays) return undefined;
   const nodes = message(messages.nodes, { more: first.more, name: countedName(first.component, first.more) });
   const args = { order: orderText(nodes, first, today), when: deadlineName(first.daysLeft, today) };

@@ -23,7 +23,7 @@ const onAssumedHardware = tr('On the assumed hardware, {claim}');
  * leave out the cause, the reason has it.
  */
 export function orderTrouble(
-  cluster: Description,
+  described: Description,
   needs: readonly Order[],
   wording: OrderWording = { steps: wholeSteps(needs), today: undefined },
 ): Trouble | undefined {
@@ -31,7 +31,7 @@ export function orderTrouble(
   if (shortNeeds.length === 0) return undefined;
   const shortages = shortNeeds.flatMap(({ short }) => short ?? []);
   const isDue = shortages.some((short) => shortageMark(short) === 'failed');
-  const guesses = guessesOf(cluster);
+  const guesses = guessesOf(described);
   const isGuessed = shortNeeds.every(({ component, because }) =>
     guesses.some((guess) => guess.component === component && guess.resource === because),
   );
@@ -60,19 +60,21 @@ export function orderTrouble(
       );
     }
     const order = trouble(isDue ? 'failed' : 'warning', ...headlines);
-    return first?.guess && !isDue ? guessedTrouble(cluster, first.guess, order) : order;
+    return first?.guess && !isDue ? guessedTrouble(described, first.guess, order) : order;
   };
   const whole = worded(true);
   return wording.namesCause === false ? { ...worded(false), reason: whole.headlines[0] } : whole;
 }
 
 /** Returns the usages that rest on an assumption, such as an assumed disk size. */
-export function guessesOf(cluster: Description): (Usage & Judgement)[] {
-  return usagesAllUp(placedFleetOf(cluster), cluster.demand, { month: 0, end: 'mid' }).flatMap((usage) => {
-    // A stated fill decides TiKV's disk space, whatever size is guessed for the amount of data.
-    const isOutranked = usage.isAssumed && usage.component === 'tikv' && usage.resource === 'disk-space';
-    if (isOutranked && statedFillOf(cluster.demand.subject)) return [];
-    const guess = unknownIfGuessed(cluster, usage);
-    return guess === undefined ? [] : [{ ...usage, ...guess }];
-  });
+export function guessesOf(described: Description): (Usage & Judgement)[] {
+  return usagesAllUp(placedFleetOf(described), described.demand, { month: 0, end: 'mid' }).flatMap(
+    (usage) => {
+      // A stated fill decides TiKV's disk space, whatever size is guessed for the amount of data.
+      const isOutranked = usage.isAssumed && usage.component === 'tikv' && usage.resource === 'disk-space';
+      if (isOutranked && statedFillOf(described.demand.subject)) return [];
+      const guess = unknownIfGuessed(described, usage);
+      return guess === undefined ? [] : [{ ...usage, ...guess }];
+    },
+  );
 }

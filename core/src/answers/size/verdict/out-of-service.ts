@@ -41,27 +41,29 @@ type CountedOrder = Pick<Need, 'component' | 'present' | 'count' | 'because' | '
  */
 export function withOutOfService<Order extends CountedOrder>(
   order: Order,
-  cluster: Description,
+  described: Description,
   demand: Demand,
   horizon: number,
 ): Order {
   const { component, present } = order;
-  const absent = outOfService(cluster).filter((node) => componentOf(node) === component);
+  const absent = outOfService(described).filter((node) => componentOf(node) === component);
   const [count, down] = [
     absent.length,
-    absent.filter((node) => absentNodes(cluster).silent.has(node)).length,
+    absent.filter((node) => absentNodes(described).silent.has(node)).length,
   ];
   if (count === 0) return order;
   // Without a load, the needed count is just today's. Stores that are being removed fall short of it on purpose.
-  const minCount = component === 'tikv' ? cluster.view.config.replication.maxReplicas : 1;
+  const minCount = component === 'tikv' ? described.view.config.replication.maxReplicas : 1;
   if (order.because === null && down === 0 && present - count >= minCount)
     return { ...order, outOfService: { count, down, month: null } };
   // `lacksNodes` does not cover PD, which is sized by its quorum, so PD's count is compared directly.
   const lacksNodesIn = (month: number) =>
     component === 'pd'
       ? present - count < order.count.mid
-      : lacksNodes(fleetInService(cluster), withoutGuessedDisks(demand), { month, end: 'mid' }, [component]);
-  const zones = zonesOf(cluster, absent);
+      : lacksNodes(fleetInService(described), withoutGuessedDisks(demand), { month, end: 'mid' }, [
+          component,
+        ]);
+  const zones = zonesOf(described, absent);
   const first = firstTimeOf(lacksNodesIn, demand.forecast, horizon, 0);
   return {
     ...order,

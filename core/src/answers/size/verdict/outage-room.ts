@@ -48,28 +48,28 @@ interface RemainingDisk {
  * Returns the shortest time in which the kept log fills a disk, over the losses that the plan must survive. Undefined if
  * the writes or the fill are unknown, if the Regions reach their limits first, or if PD rebuilds the replicas in time.
  */
-export function outageRoomOf(cluster: Description): Unrendered<OutageRoom> | undefined {
-  if (!knowsWrites(cluster) || !knowsFill({ cluster })) return undefined;
-  const shareOf = replicaShares(cluster);
-  const costs = new Costs(cluster);
-  const likely = growthOf(cluster, costs, 'mid');
-  const [shortest] = storeOutages(cluster, shareOf)
+export function outageRoomOf(described: Description): Unrendered<OutageRoom> | undefined {
+  if (!knowsWrites(described) || !knowsFill({ described })) return undefined;
+  const shareOf = replicaShares(described);
+  const costs = new Costs(described);
+  const likely = growthOf(described, costs, 'mid');
+  const [shortest] = storeOutages(described, shareOf)
     .flatMap(({ level, absent, keepsQuorums, staysUnrepaired }) => {
-      const disks = remainingDisks(cluster, absent, shareOf);
+      const disks = remainingDisks(described, absent, shareOf);
       // The absent stores hold about this share of each remaining store's Regions.
       const missed = Math.min(1, sum([...absent].map(shareOf)));
-      const fullMs = msUntilFull(cluster, disks, missed, likely);
+      const fullMs = msUntilFull(described, disks, missed, likely);
       if (fullMs === undefined) return [];
-      const delayMs = repairDelayMs(cluster);
+      const delayMs = repairDelayMs(described);
       const isTooLate =
         fullMs <= delayMs ||
-        disksAfter(disks, missed, likely(delayMs)).every((disk) => takesNoReplicas(cluster, disk));
+        disksAfter(disks, missed, likely(delayMs)).every((disk) => takesNoReplicas(described, disk));
       return (isTooLate || staysUnrepaired()) && keepsQuorums() ? { level, disks, missed, fullMs } : [];
     })
     .sort((a, b) => a.fullMs - b.fullMs);
   if (shortest === undefined) return undefined;
   const { level, disks, missed, fullMs } = shortest;
-  const earliestMs = msUntilFull(cluster, disks, missed, growthOf(cluster, costs, 'high')) ?? fullMs;
+  const earliestMs = msUntilFull(described, disks, missed, growthOf(described, costs, 'high')) ?? fullMs;
   const time = message(earliestMs < notablyEarlier * fullMs ? messages.range : messages.about, {
     time: printRoundedDown(fullMs),
     earliest: printRoundedDown(earliestMs),
@@ -86,26 +86,27 @@ export function outageRoomOf(cluster: Description): Unrendered<OutageRoom> | und
  * of the writes at which that happens. There is no test if the writes or the fill are unknown.
  */
 export function logFillTestOf(
-  cluster: Description,
+  described: Description,
   ms: number,
 ): ((absent: ReadonlySet<Node>) => End | undefined) | undefined {
-  if (!knowsWrites(cluster) || !knowsFill({ cluster })) return undefined;
-  const [shareOf, costs] = [replicaShares(cluster), new Costs(cluster)];
+  if (!knowsWrites(described) || !knowsFill({ described })) return undefined;
+  const [shareOf, costs] = [replicaShares(described), new Costs(described)];
   const growths = (['low', 'mid'] as const).map((end) => ({
     end,
-    growth: growthOf(cluster, costs, end)(ms),
+    growth: growthOf(described, costs, end)(ms),
   }));
   return (absent) => {
-    const disks = remainingDisks(cluster, absent, shareOf).filter((disk) => !isFull(cluster, disk));
+    const disks = remainingDisks(described, absent, shareOf).filter((disk) => !isFull(described, disk));
     const missed = Math.min(1, sum([...absent].map(shareOf)));
-    const fills = (growth: Growth) => disksAfter(disks, missed, growth).some((disk) => isFull(cluster, disk));
+    const fills = (growth: Growth) =>
+      disksAfter(disks, missed, growth).some((disk) => isFull(described, disk));
     return growths.find(({ growth }) => fills(growth) && !fills({ ...growth, logBytes: 0 }))?.end;
   };
 }
 
 /** A TiKV without a reserve writes until nothing is left. */
-function isFull(cluster: Description, disk: RemainingDisk): boolean {
-  return disk.availableBytes <= 0 || refusesWritesWith(cluster, disk);
+function isFull(described: Description, disk: RemainingDisk): boolean {
+  return disk.availableBytes <= 0 || refusesWritesWith(described, disk);
 }
 
 /** Prints a limit in whole minutes, hours or days, rounded down. */
@@ -134,19 +135,19 @@ function replicaShares({ stores, demand }: Description): (node: Node) => number 
 }
 
 function remainingDisks(
-  cluster: Description,
+  described: Description,
   absent: ReadonlySet<Node>,
   shareOf: (node: Node) => number,
 ): RemainingDisk[] {
-  const accounts = storeDisks(cluster);
-  const { includesPlaceholder } = storedSizeOf(cluster);
+  const accounts = storeDisks(described);
+  const { includesPlaceholder } = storedSizeOf(described);
   const freeBytes = ({ node }: DescribedStore) => {
     const account = accounts.get(node.id);
     if (account === undefined) return 0;
     const placeholderBytes = includesPlaceholder || account.isMeasured ? 0 : account.placeholderBytes;
     return account.sizeBytes - account.ownBytes - account.otherBytes - placeholderBytes;
   };
-  return [...groupBy(cluster.stores, ({ disk }) => disk).values()].flatMap((stores) => {
+  return [...groupBy(described.stores, ({ disk }) => disk).values()].flatMap((stores) => {
     const remaining = stores.filter(({ node }) => node.role === 'tikv' && !absent.has(node));
     const store = remaining[0]?.store;
     if (store === undefined) return [];
@@ -166,9 +167,9 @@ interface Growth {
 }
 
 /** Returns a function for the growth after some time. `end` selects the estimates of the writes and the compression. */
-function growthOf(cluster: Description, costs: Costs, end: End): (ms: number) => Growth {
-  const rule = logRuleOf(cluster, end);
-  const { missedIn, insertRate } = steadyWrites(cluster, costs);
+function growthOf(described: Description, costs: Costs, end: End): (ms: number) => Growth {
+  const rule = logRuleOf(described, end);
+  const { missedIn, insertRate } = steadyWrites(described, costs);
   const rate = costs.sheet.value('write_rate');
   const pace = rate?.mid ? rate[end] / rate.mid : 1;
   return (ms) => ({
@@ -184,13 +185,13 @@ function disksAfter(disks: readonly RemainingDisk[], missed: number, growth: Gro
 
 /** Returns the last whole minute before a store refuses writes. Undefined if none does, or if the log is not the cause. */
 function msUntilFull(
-  cluster: Description,
+  described: Description,
   disks: readonly RemainingDisk[],
   missed: number,
   growthAfter: (ms: number) => Growth,
 ): number | undefined {
   const isFullAfter = (minutes: number) =>
-    disksAfter(disks, missed, growthAfter(minutes * 60_000)).some((disk) => isFull(cluster, disk));
+    disksAfter(disks, missed, growthAfter(minutes * 60_000)).some((disk) => isFull(described, disk));
   const minutes = isFullAfter(longestOutageMinutes)
     ? fewest(isFullAfter, 24 * 60, longestOutageMinutes)
     : undefined;

@@ -18,12 +18,12 @@ const note = tr('No TiKV has to be bought if each has a disk of its own. Then li
 
 /** Returns the question as a headline and as a note, or undefined if its answer changes no order. */
 export function ownDisksQuestion(
-  cluster: Description,
+  described: Description,
   needs: readonly Order[],
   horizon: number,
 ): { readonly headline: Message; readonly note: Message } | undefined {
   const order = needs.find(isShortTikv);
-  const withOwnDisks = order?.because === 'disk-space' ? describedWithOwnDisks(cluster) : undefined;
+  const withOwnDisks = order?.because === 'disk-space' ? describedWithOwnDisks(described) : undefined;
   return !order || !withOwnDisks || proposedOrdersOf(withOwnDisks, horizon).some(isShortTikv)
     ? undefined
     : { headline: message(question, { more: order.count.mid - order.present }), note: message(note) };

@@ -79,29 +79,29 @@ const recommends = {
 const tikvCountOn = ({ instances }: SingleBudget) => instances.filter(({ role }) => role === 'tikv').length;
 
 /** Returns the trouble of a cluster without a workload. Its headline says what the nodes hold and serve. */
-export function holdsTrouble(cluster: Description): Trouble {
-  const { data, qps } = assumedHeadroomOf(cluster);
-  const headlines = holdsHeadlines(cluster);
+export function holdsTrouble(described: Description): Trouble {
+  const { data, qps } = assumedHeadroomOf(described);
+  const headlines = holdsHeadlines(described);
   const limits = [data ?? [], qps ?? []].flat();
   const hasRoom = limits.length > 0 && limits.every(({ most }) => most.mid > 0);
-  if (!hasRoom || (data && (hasHugeStore(cluster) || reserveShortageOf(cluster))))
+  if (!hasRoom || (data && (hasHugeStore(described) || reserveShortageOf(described))))
     return trouble('unknown', ...headlines);
   const sentence = message(data ? (qps ? room.both : room.data) : room.qps, {
-    bytes: data ? printMostData(cluster) : '',
+    bytes: data ? printMostData(described) : '',
     qps: printWholeQps(qps?.most.mid ?? 0),
   });
   return { ...trouble('unknown', sentence, ...headlines), reason: headlines[0] };
 }
 
 /** Says what the nodes hold and serve, and on which assumption. */
-function holdsHeadlines(cluster: Description): Message[] {
-  const { data, qps, assumed } = assumedHeadroomOf(cluster);
+function holdsHeadlines(described: Description): Message[] {
+  const { data, qps, assumed } = assumedHeadroomOf(described);
   const exhausted = [data, qps].find((limit) => limit?.most.mid === 0);
-  const reserve = (data ?? exhausted) && reserveShortageOf(cluster);
+  const reserve = (data ?? exhausted) && reserveShortageOf(described);
   if (reserve) return [reserve.headline];
   if (exhausted) return [exhaustedText(exhausted)];
   if (data === null && qps === null) return [message(holds.unknown)];
-  const args = { bytes: data ? printMostData(cluster) : '', range: qps ? printMostQps(qps) : '' };
+  const args = { bytes: data ? printMostData(described) : '', range: qps ? printMostQps(qps) : '' };
   const assumes = (resource: string) => assumed.some(({ path }) => path[2] === resource);
   const withAssumption = (figures: Message, assumesCores: boolean) => {
     if (assumes('disk')) return message(assumesCores ? holds.machines : holds.disks, { figures });
@@ -114,7 +114,9 @@ function holdsHeadlines(cluster: Description): Message[] {
     ),
     withAssumption(message(holds.data, args), false),
   ];
-  const warnings = hasHugeStore(cluster) ? headlines.map((figures) => message(holds.huge, { figures })) : [];
+  const warnings = hasHugeStore(described)
+    ? headlines.map((figures) => message(holds.huge, { figures }))
+    : [];
   return [...warnings, ...headlines];
 }
 
@@ -123,12 +125,12 @@ function holdsHeadlines(cluster: Description): Message[] {
  * cores of the `guesses` instead. Empty if there is nothing to say.
  */
 export function needsHeadlines(
-  cluster: Description,
+  described: Description,
   month: number,
   orders: readonly Order[],
   guesses: readonly Usage[],
 ): Message[] {
-  const budgets = budgetsOf(cluster, month).filter(({ components }) => components.includes('tikv'));
+  const budgets = budgetsOf(described, month).filter(({ components }) => components.includes('tikv'));
   const diskBytes = Math.max(0, ...budgets.map((budget) => (budget.leastBytes ?? 0) / tikvCountOn(budget)));
   const [machine] = budgets
     .filter(({ advisedBytes }) => advisedBytes !== undefined)
@@ -143,7 +145,7 @@ export function needsHeadlines(
     const words = machine.isAdvisedByNeed ? needs : recommends;
     if (diskBytes === 0) {
       // The amount of data is unknown, so the disks get what they hold.
-      const figures = assumedHeadroomOf(cluster).data ? holdsHeadlines(cluster).slice(-1) : [];
+      const figures = assumedHeadroomOf(described).data ? holdsHeadlines(described).slice(-1) : [];
       return [
         ...figures.map((held) => message(words.besideHeld, { ...args, held })),
         message(words.memory, args),

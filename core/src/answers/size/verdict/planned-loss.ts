@@ -36,18 +36,18 @@ export interface PlannedLoss {
 
 /** Returns the sentences for the `orders` of `horizon` months, or undefined if no failure was judged for them. */
 export function plannedLossOf(
-  cluster: Description,
+  described: Description,
   orders: readonly Order[],
   horizon: number,
 ): PlannedLoss | undefined {
-  const { unit, keys, missingLevel } = placedFleetOf(cluster).tolerance;
+  const { unit, keys, missingLevel } = placedFleetOf(described).tolerance;
   // An assumption names the loss that stands in for an unknown level.
-  if (!hasWorkload(cluster.demand.subject) || missingLevel !== undefined) return undefined;
+  if (!hasWorkload(described.demand.subject) || missingLevel !== undefined) return undefined;
   if (unit === 'nothing') return { text: message(messages.none), isZoneDearer: false };
   const level = keys.at(-1) ?? 'host';
   const lost = unit === 'process' ? 'store' : isMachineLevel(level) ? 'machine' : levelName(level);
   const loss = message(messages.loss, { lost });
-  const zone = isEnough(orders) === undefined ? undefined : zoneOrdersOf(cluster, horizon);
+  const zone = isEnough(orders) === undefined ? undefined : zoneOrdersOf(described, horizon);
   if (zone === undefined) return { text: loss, isZoneDearer: false };
   const nodes = zone.orders.flatMap(({ component, count, present }) => {
     const planned = orders.find((order) => order.component === component)?.count.mid ?? 0;

@@ -61,9 +61,9 @@ const messages = {
 
 /** Judges one link. `models` must already count the `down` domains as failed. */
 export function judgeLink(models: Models, down: readonly FailedDomain[], link: Link): JudgedLink {
-  const [{ cluster, byRole }] = models;
-  const isolated = sideOfSites(cluster, sitesCutOffBy(cluster, [link]));
-  const cuts = isolated.length === 0 ? [cutOfLink(cluster, link).cut] : [];
+  const [{ described, byRole }] = models;
+  const isolated = sideOfSites(described, sitesCutOffBy(described, [link]));
+  const cuts = isolated.length === 0 ? [cutOfLink(described, link).cut] : [];
   const lost = isolated.map((domain) => toFailureDomain(byRole, domain));
   const after = afterLoss(models, lost, [lost], true);
   const known = reachWith(models, cuts, down, isolated);
@@ -72,11 +72,11 @@ export function judgeLink(models: Models, down: readonly FailedDomain[], link: L
         models,
         cuts,
         down.map(asLikely),
-        sideOfSites(cluster, sitesCutOffBy(cluster, [link], 'likely')).map(asLikely),
+        sideOfSites(described, sitesCutOffBy(described, [link], 'likely')).map(asLikely),
       )
     : known;
-  const tiflash = worstTiflash([after.tiflash, tiflashBehindCuts(cluster, byRole.tiflash, known)]);
-  const breaches = breachesBeforeRepair(cluster, withFields(after, { tiflash })).sort(worstBreachFirst);
+  const tiflash = worstTiflash([after.tiflash, tiflashBehindCuts(described, byRole.tiflash, known)]);
+  const breaches = breachesBeforeRepair(described, withFields(after, { tiflash })).sort(worstBreachFirst);
   // Service returns even if TiFlash or the load is in doubt.
   const breach = breaches.find(
     ({ what, status }) =>
@@ -101,10 +101,10 @@ export function judgeLink(models: Models, down: readonly FailedDomain[], link: L
     return judged('failed', why, why);
   }
   if (breach === undefined && ofReach === 'ok') {
-    const pause = pausesWrites(known) ? asyncPauseOf(cluster) : undefined;
+    const pause = pausesWrites(known) ? asyncPauseOf(described) : undefined;
     const time = printDuration(pause?.mid ?? 0);
     const details = pause && message(messages.untilAsync, { time });
-    const rto = cluster.demand.subject.plan?.objectives.rto?.value.mid;
+    const rto = described.demand.subject.plan?.objectives.rto?.value.mid;
     if (pause && rto !== undefined && pause.high > rto) {
       const why = message(messages.late, {
         time: printDuration(pause.mid > rto ? pause.mid : pause.high),
@@ -113,7 +113,7 @@ export function judgeLink(models: Models, down: readonly FailedDomain[], link: L
       return { ...judged('failed', message(messages.pauses, { time }), why), details, isLate: true };
     }
     if (drawback) return { ...judged('warning', drawback.why, drawback.why), details };
-    const detour = busyDetourOf(cluster, known);
+    const detour = busyDetourOf(described, known);
     if (detour) return { ...judged('warning', detour.why, detour.why), details: detour.sentence };
     return { ...judged('ok', message(pause ? messages.pauses : messages.up, { time })), details };
   }
@@ -122,7 +122,7 @@ export function judgeLink(models: Models, down: readonly FailedDomain[], link: L
     'unknown',
     message(known.isAllGuessed || failing.low > 0 ? likely : messages.unknown),
     breach?.why ??
-      (cluster.hasUnnamedZones
+      (described.hasUnnamedZones
         ? message(zonesAreAssumed)
         : message(messages.unlocated, { roles: listOf(known.uncertainRoles.map(roleName)) })),
   );
@@ -137,7 +137,7 @@ function pausesWrites({ network, situation, pausedCommits }: Reach): boolean {
 }
 
 function reachWith(models: Models, cuts: readonly Cut[], down: Side, isolated: Side): Reach {
-  const { network, requests } = models[0].cluster;
+  const { network, requests } = models[0].described;
   const data = cuts.length > 0 ? placedDataIn(models) : undefined;
   const idsIn = (side: Side) =>
     side.flatMap(({ nodes }) => nodes.flatMap(({ id, isDown }) => (isDown ? [] : id)));

@@ -59,8 +59,8 @@ export function* judgingLinks(
   down: readonly FailedDomain[],
 ): Generator<void, JudgedLink[]> {
   const judged: JudgedLink[] = [];
-  if (models === undefined || tooManyLinks(models[0].cluster)) return judged;
-  for (const link of models[0].cluster.network.links.all()) {
+  if (models === undefined || tooManyLinks(models[0].described)) return judged;
+  for (const link of models[0].described.network.links.all()) {
     judged.push(judgeLink(models, down, link));
     yield;
   }
@@ -124,7 +124,7 @@ export function linkRequirement(
   const why =
     (drawback ? undefined : worst?.why) ??
     uncut.why ??
-    (main.cluster.hasUnnamedZones ? message(zonesAreAssumed) : undefined);
+    (main.described.hasUnnamedZones ? message(zonesAreAssumed) : undefined);
   if (why === undefined) {
     const args = drawback && { link: linkTitle(drawback.link.between), why: drawback.why ?? '' };
     return answer(

@@ -83,15 +83,15 @@ const lostRoles: Partial<Record<Breach['cause'], Role>> = { 'no-tidb': 'tidb', '
 
 /** Returns undefined for a breach that rests on a guessed load, which the verdict explains by itself. */
 export function lossReason(model: SurvivalModel, broken: BrokenBy): LossReason | undefined {
-  const { cluster, byRole } = model;
+  const { described, byRole } = model;
   const { level, loss, breach } = broken;
   const { status, cause, why, amount } = breach;
   const [domain] = loss.domains;
   const { lost, perhaps } = nodesLost(model, [domain]);
-  const name = lossName(cluster, level);
+  const name = lossName(described, level);
   const worded = (template: Template, args?: Arguments) =>
     message(template, {
-      domain: partName(calledAs(name, domain.path), { withLevel: !level.ofPods, among: cluster.nodes }),
+      domain: partName(calledAs(name, domain.path), { withLevel: !level.ofPods, among: described.nodes }),
       level: name,
       key: level.level,
       why,
@@ -99,13 +99,15 @@ export function lossReason(model: SurvivalModel, broken: BrokenBy): LossReason |
     });
   if (breach.guess) return undefined;
   if (cause === 'no-room' || cause === 'fills-disk' || cause === 'repair-off' || cause === 'unknown-room')
-    return { text: worded(effects[cause], { limit: printShare(diskLimitsOf(cluster).lowSpace) }) };
+    return { text: worded(effects[cause], { limit: printShare(diskLimitsOf(described).lowSpace) }) };
   if (status === 'unknown') {
     const roles = [...new Set([...perhaps].map(({ role }) => roleName(role)))];
     if (cause === 'no-majority' && byRole.pd.length === 0) return { text: worded(effects.noPd) };
     if (cause === 'offline' && loss.after.quorums.onlyIf)
       return {
-        text: worded(loss.after.isGuess && cluster.hasUnnamedZones ? effects.unnamedZones : effects.unproved),
+        text: worded(
+          loss.after.isGuess && described.hasUnnamedZones ? effects.unnamedZones : effects.unproved,
+        ),
       };
     return roles.length > 0 && cause !== 'unknown-cores'
       ? { text: worded(effects.unlocated, { roles: listOf(roles) }) }
@@ -142,7 +144,7 @@ export function lossReason(model: SurvivalModel, broken: BrokenBy): LossReason |
 
 /** Returns the cause and the cure if the layout alone explains why one domain has too many replicas of a Region. */
 function placementFault(
-  { cluster, replicas, placed, ruleParts }: SurvivalModel,
+  { described, replicas, placed, ruleParts }: SurvivalModel,
   { level, loss }: BrokenBy,
 ): [Template, Template?] | undefined {
   if (replicas < 3) return [causes.fewReplicas, cures.fewReplicas];
@@ -152,8 +154,8 @@ function placementFault(
   if (count === 1) return [causes.oneDomain, cures.fewDomains];
   if (ruleParts.filter(({ votes }) => votes).length > 1) return [causes.rules];
   if (count === 2) return [causes.fewDomains, cures.fewDomains];
-  const labels = cluster.view.config.replication.locationLabels.map((key) => key.toLowerCase());
-  if (cluster.standings.locationLabels === 'unknown' || cluster.isKubernetes) return undefined;
+  const labels = described.view.config.replication.locationLabels.map((key) => key.toLowerCase());
+  if (described.standings.locationLabels === 'unknown' || described.isKubernetes) return undefined;
   if (level.isMachine || isMachineLevel(level.level))
     return labels.some(isMachineLevel) || loss.domains[0].stores.length < 2
       ? undefined

@@ -47,20 +47,20 @@ function reason(id: string, topic: Topic, text: Message | false | undefined): Sa
 /** Returns the verdict on the losses with its reason. The losses are judged already, so this takes little time. */
 export function* explaining(outcome: Outcome, models: Models, asked?: Asked): Generator<void, Outcome> {
   const [main] = models;
-  const { cluster, replicas } = main;
+  const { described, replicas } = main;
   const { status, decidedBy } = outcome;
   if (status === 'ok') {
     const args = { replicas, left: replicas - spareMembers(replicas) };
     const text = message(models.length > 1 ? messages.survivesByRules : messages.survives, args);
     return withRemarks(outcome, reason('survives', 'quorums:kept', text));
   }
-  const wanted = wantedLevelOf(cluster, asked?.question.level);
+  const wanted = wantedLevelOf(described, asked?.question.level);
   const levels = yield* judgingLevels(models, levelsFrom(main.levels, wanted));
   // The finest level comes first, as for the headline.
   const broken = levels
     .toReversed()
     .flatMap(({ level, losses }) =>
-      losses.flatMap((loss) => breachesOf(cluster, loss.after).map((breach) => ({ level, loss, breach }))),
+      losses.flatMap((loss) => breachesOf(described, loss.after).map((breach) => ({ level, loss, breach }))),
     );
   const depthOf = ({ level, breach }: BrokenBy) =>
     breach.status === 'failed' ? main.levels.indexOf(level) : 0;
@@ -71,12 +71,12 @@ export function* explaining(outcome: Outcome, models: Models, asked?: Asked): Ge
         (a.breach.status === b.breach.status ? depthOf(b) - depthOf(a) : 0) ||
         worstBreachFirst(a.breach, b.breach),
     );
-  if (decidedBy === 'load' && fullDisksTrouble(cluster)?.status === status)
+  if (decidedBy === 'load' && fullDisksTrouble(described)?.status === status)
     return withRemarks(
       outcome,
       reason('full-disks', 'disks', status === 'failed' && message(messages.fullDisks)),
     );
-  if (decidedBy === 'repair' && overflowedZoneOf(cluster)) return outcome;
+  if (decidedBy === 'repair' && overflowedZoneOf(described)) return outcome;
   const serving = reason(
     'serves',
     'service',
@@ -85,7 +85,7 @@ export function* explaining(outcome: Outcome, models: Models, asked?: Asked): Ge
   if (decisive !== undefined)
     return withRemarks(outcome, [...lossRemarks(models, decisive, broken), ...serving]);
   const why = asked?.judgement.why;
-  const level = wanted?.value ?? cluster.unknownLabels[0];
+  const level = wanted?.value ?? described.unknownLabels[0];
   const text = why
     ? message(messages.because, { why })
     : status === 'unknown' && level !== undefined && message(messages.noLevel, { level: levelWord(level) });
@@ -96,7 +96,7 @@ export function* explaining(outcome: Outcome, models: Models, asked?: Asked): Ge
 function lossRemarks(models: Models, decisive: BrokenBy, broken: readonly BrokenBy[]): Said[] {
   const [main] = models;
   const { loss, breach } = decisive;
-  const present = breachesBeforeRepair(main.cluster, afterLoss(models, [])).find(
+  const present = breachesBeforeRepair(main.described, afterLoss(models, [])).find(
     ({ what, status }) => what === breach.what && status === 'failed',
   );
   if (present) return reason('harm-now', breach.what, message(messages.already, { why: present.why }));

@@ -65,9 +65,9 @@ export function* listingFailureSources(
 }
 
 /** Returns the domains that a key under `failures` means. The disks are those of TiKV. */
-function domainsAt({ cluster, byRole, levels }: SurvivalModel, name: string): FailureDomain[] {
+function domainsAt({ described, byRole, levels }: SurvivalModel, name: string): FailureDomain[] {
   if (name === 'disk') {
-    const stores = cluster.stores.filter(({ node }) => node.role === 'tikv');
+    const stores = described.stores.filter(({ node }) => node.role === 'tikv');
     return [...groupBy(stores, ({ disk }) => disk).values()].map((onDisk) =>
       toFailureDomain(byRole, {
         path: `store=${onDisk[0].node.id}`,
@@ -90,7 +90,7 @@ function rebuildOf(model: SurvivalModel, domain: FailureDomain): Rebuild {
   const isCrowded = outcome === 'isolation-lowered' || outcome === 'same-machine';
   const isRebuilt = isCrowded || outcome === 'full';
   return {
-    ms: isRebuilt ? repairDelayMs(model.cluster) + copyingMs(model, domain) : Number.POSITIVE_INFINITY,
+    ms: isRebuilt ? repairDelayMs(model.described) + copyingMs(model, domain) : Number.POSITIVE_INFINITY,
     isCrowded,
   };
 }
@@ -98,15 +98,15 @@ function rebuildOf(model: SurvivalModel, domain: FailureDomain): Rebuild {
 /** Returns the time to copy the domain's share of the Regions in equal parts, at the pace that a simulation uses. */
 function copyingMs(model: SurvivalModel, domain: FailureDomain): number {
   const { byRole, placed } = model;
-  const cluster = withAssumedData(model.cluster);
+  const described = withAssumedData(model.described);
   const indexesOf = (stores: readonly number[]) => {
     const nodes = new Set(stores.map((store) => byRole.stores[store]));
-    return cluster.stores.flatMap(({ node }, index) => (nodes.has(node) ? index : []));
+    return described.stores.flatMap(({ node }, index) => (nodes.has(node) ? index : []));
   };
   const [sources, targets] = [indexesOf(domain.stores), indexesOf(receiversOf(model, domain))];
   const moves = 10 * Math.max(sources.length, targets.length);
-  const copiesEach = (cluster.data.regions * placed) / byRole.stores.length;
-  const pace = new Pace(cluster, (copiesEach * sources.length) / moves);
+  const copiesEach = (described.data.regions * placed) / byRole.stores.length;
+  const pace = new Pace(described, (copiesEach * sources.length) / moves);
   for (const source of sources) pace.setDown(source, true);
   const startOf = (turn: number) => {
     const [source = -1, target = -1] = [sources[turn % sources.length], targets[turn % targets.length]];
@@ -114,12 +114,12 @@ function copyingMs(model: SurvivalModel, domain: FailureDomain): number {
   };
   for (let turn = 0; turn < moves; turn++) startOf(turn);
   const nodesAt = (indexes: readonly number[]) =>
-    indexes.flatMap((index) => cluster.stores[index]?.node ?? []);
-  const bytesEach = copiesEach * cluster.data.copyBytes;
+    indexes.flatMap((index) => described.stores[index]?.node ?? []);
+  const bytesEach = copiesEach * described.data.copyBytes;
   // The copying ends when one more move could start, unless a link takes longer.
   return Math.max(
     startOf(moves),
-    leastRepairMs(cluster.network, nodesAt(sources), nodesAt(targets), bytesEach),
+    leastRepairMs(described.network, nodesAt(sources), nodesAt(targets), bytesEach),
   );
 }
 

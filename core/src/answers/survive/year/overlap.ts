@@ -38,9 +38,9 @@ export function overlapJudge(models: Models, repairMs: number): (overlap: Overla
 }
 
 /** Returns the servers whose loss stops the service. A server of unknown location is not assumed to survive. */
-function stoppedServers({ cluster, alreadyFailed }: SurvivalModel, overlap: Overlap) {
+function stoppedServers({ described, alreadyFailed }: SurvivalModel, overlap: Overlap) {
   const failed = overlap.flatMap(({ domain }) => [domain, { ...domain, ...domain.possibleMembers }]);
-  return stoppedPart(serviceAfter(cluster, [alreadyFailed, ...failed], true));
+  return stoppedPart(serviceAfter(described, [alreadyFailed, ...failed], true));
 }
 
 /** Drops each failure without which the service still stops. */
@@ -116,7 +116,8 @@ function offlineChance(model: SurvivalModel, lost: Overlap): number {
   // The Regions of a dump are counted, so nothing is left to chance.
   if (model.copysets !== undefined) return Math.sign(unavailable);
   return (
-    1 - (1 - unavailable) ** Math.max(1, withAssumedData(model.cluster).data.regions * model.dataClass.share)
+    1 -
+    (1 - unavailable) ** Math.max(1, withAssumedData(model.described).data.regions * model.dataClass.share)
   );
 }
 

@@ -44,7 +44,7 @@ const causeTexts = {
 
 /** Returns the year, or undefined if no rate of the plan applies or the cluster's failures cannot be computed. */
 export function* judgingYear(models: Models | undefined): Generator<void, Unrendered<Yearly> | undefined> {
-  const plan = models?.[0].cluster.demand.subject.plan;
+  const plan = models?.[0].described.demand.subject.plan;
   const unread = plan?.unread.find(({ key }) => /^failures\b/.test(key));
   if (unread !== undefined) {
     const caveats = [message(messages.sentence, { text: unreadHeadlines(unread)[0] })];
@@ -58,7 +58,7 @@ export function* judgingYear(models: Models | undefined): Generator<void, Unrend
   const sources = yield* listingFailureSources(models, rates);
   // A label may have no known values, as on Kubernetes. `check` reports a rate for a label that does not exist at all.
   const leftOut = [...rates.keys()]
-    .filter((level) => levelNamed(models[0].cluster.levels, level) !== undefined)
+    .filter((level) => levelNamed(models[0].described.levels, level) !== undefined)
     .filter((level) => !sources.some(({ kind }) => kind.level === level))
     .map((key) => message(messages.noLevel, { key }));
   if (sources.length === 0 && rates.size > 0)
@@ -73,7 +73,7 @@ export function* judgingYear(models: Models | undefined): Generator<void, Unrend
     memberRoles.some((role) => domain.possibleMembers[role].length > 0),
   );
   const isRebuilt = sources.some(({ kind }) => kind.rebuilds.some(({ ms }) => Number.isFinite(ms)));
-  const assuming = isRebuilt && assumedData(models[0].cluster);
+  const assuming = isRebuilt && assumedData(models[0].described);
   return {
     outageMs: Number(((chanceOf(stops) + unjudged) * yearMs).toPrecision(3)),
     failoverMs,
@@ -116,16 +116,16 @@ function failureWords(levels: readonly string[]): Message {
 
 /** Returns the yearly sum of the usual waits for new leaders of Regions and of PD, after failures that stop nothing. */
 function failoverMsOf(models: Models, sources: readonly FailureSource[]): number {
-  const [{ cluster, byRole, placed }] = models;
+  const [{ described, byRole, placed }] = models;
   const judge = overlapJudge(models, 0);
   const election = {
-    settings: cluster.raftstore,
+    settings: described.raftstore,
     voters: placed,
     survivors: placed - 1,
     how: 'crash',
   } as const;
   const electionMs = placed < 3 ? 0 : electionTimes(election).quantile(0.5);
-  const pdMs = pdLeaderlessMs(cluster.requests.pdTimers, byRole.pd.length).mid;
+  const pdMs = pdLeaderlessMs(described.requests.pdTimers, byRole.pd.length).mid;
   return sum(
     sources.map((source) => {
       const { stores, pd } = source.domain;

@@ -36,7 +36,7 @@ const dumps = {
   config: { command: 'config show all', isSeen: ({ dumped }) => dumped?.config !== undefined },
   rules: {
     command: 'config placement-rules show',
-    isSeen: ({ cluster }) => cluster.dumps.includes('placement-rules') || cluster.rules === undefined,
+    isSeen: ({ described }) => described.dumps.includes('placement-rules') || described.rules === undefined,
   },
   paused: {
     command: 'scheduler show --status paused',
@@ -149,7 +149,7 @@ export function judgeCause(cause: Cause, evidence: Evidence, suspect: Suspect): 
   const proof = proofOf(cause, evidence, suspect);
   if (typeof proof === 'object') {
     // What PD does by design still harms once it fills a disk.
-    const harmless = isByDesign && !proof.isHarmful && !takesNoReplicas(evidence.cluster, suspect.store);
+    const harmless = isByDesign && !proof.isHarmful && !takesNoReplicas(evidence.described, suspect.store);
     return {
       id,
       name: message(name),
@@ -188,10 +188,10 @@ export function byObstacle(matches: (obstacle: Found, suspect: Suspect<never>) =
   };
 }
 
-const cureOf = rememberedPair(({ cluster, adviceFor }: EvidenceOf<never>, obstacle: Found) =>
+const cureOf = rememberedPair(({ described, adviceFor }: EvidenceOf<never>, obstacle: Found) =>
   obstacle.code === 'scheduler-paused'
-    ? [resumeStep(cluster, obstacle.scheduler ?? '')]
-    : adviceFor(obstaclesOfWhyObstacle(cluster, obstacle)),
+    ? [resumeStep(described, obstacle.scheduler ?? '')]
+    : adviceFor(obstaclesOfWhyObstacle(described, obstacle)),
 );
 
 /** The test of a cause that no dump shows. */

@@ -14,11 +14,11 @@ const spaceFields = ['capacityBytes', 'availableBytes', 'regionCount'] as const;
 
 /** Returns the stores that are low on space, unless all of those are odd and so have a symptom of their own. */
 function lowStores(evidence: EvidenceOf<(typeof spaceFields)[number]>) {
-  const low = evidence.up.filter((store) => takesNoReplicas(evidence.cluster, store));
+  const low = evidence.up.filter((store) => takesNoReplicas(evidence.described, store));
   if (low.length === 0 || low.length <= fullerStores(evidence).length) return [];
   // If only a lowered `low-space-ratio` makes them count as full, the answer names that setting instead.
   const obstacles = lowSpaceObstacles(
-    evidence.cluster,
+    evidence.described,
     low.map((store) => evidence.addressOf(store)),
   );
   return obstacles.some(({ reason }) => reason === 'low-space') ? low : [];
@@ -33,12 +33,12 @@ export const fullDisks = symptomOf({
   fields: spaceFields,
   find: (evidence) => {
     const low = lowStores(evidence).toSorted((a, b) => figures.fill(b) - figures.fill(a));
-    const shown = low.length > 0 ? shownDiskOf(evidence.cluster)?.account.address : undefined;
+    const shown = low.length > 0 ? shownDiskOf(evidence.described)?.account.address : undefined;
     const store = evidence.up.find((one) => evidence.addressOf(one) === shown) ?? low[0];
     return store ? [store] : [];
   },
   describe: (evidence, store, name) =>
-    shownDiskOf(evidence.cluster)?.wordings.at(name === evidence.addressOf(store) ? 0 : -1) ??
+    shownDiskOf(evidence.described)?.wordings.at(name === evidence.addressOf(store) ? 0 : -1) ??
     message(tr('The disks are up to {share} full'), { share: printShare(figures.fill(store), 'rough') }),
   causes: [otherFiles, ...unseenFiles],
 });

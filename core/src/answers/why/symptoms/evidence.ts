@@ -42,7 +42,7 @@ export class Evidence {
   private readonly lackedByField = new Map<Field, boolean>();
 
   constructor(
-    readonly cluster: Description,
+    readonly described: Description,
     /** Returns the settings, rules and stores that obstruct PD. */
     readonly obstacles: () => readonly Unrendered<Obstacle>[],
     /** Returns the Regions that PD cannot repair. That is slow, so only the causes of a stuck repair ask. */
@@ -50,8 +50,8 @@ export class Evidence {
     /** Returns the steps that remove these obstacles. Without any, it returns those that end an outage. */
     readonly adviceFor: (obstacles: readonly TroubleObstacle[]) => readonly Unrendered<NextStep>[],
   ) {
-    const hasDump = cluster.dumps.includes('store');
-    this.tikv = cluster.stores
+    const hasDump = described.dumps.includes('store');
+    this.tikv = described.stores
       .filter(({ node, hasPdId }) => node.role === 'tikv' && (hasPdId || !hasDump))
       .map((one) => ({ ...one, store: { uptimeMs: one.reported?.status.uptimeMs ?? 0, ...one.store } }));
     this.up = this.tikv.flatMap(({ state, store }) => (state === 'Up' ? store : []));
@@ -69,19 +69,19 @@ export class Evidence {
 
   private isLacked(field: Field): boolean {
     // Without a list, the question is what PD would do with the stores of the files.
-    if (!this.cluster.dumps.includes('store')) return false;
-    if (field === 'nodeState') return this.cluster.standings.storeStates !== 'measured';
+    if (!this.described.dumps.includes('store')) return false;
+    if (field === 'nodeState') return this.described.standings.storeStates !== 'measured';
     if (fieldRows[field].of !== 'leaving') return this.up.some((store) => !this.has(store, field));
     // PD prints Offline for a dead store too. That matters if it and the others that are not up can be a majority.
     return (
-      this.tikv.length - this.up.length >= this.cluster.view.config.replication.maxReplicas / 2 &&
+      this.tikv.length - this.up.length >= this.described.view.config.replication.maxReplicas / 2 &&
       this.tikv.some(({ state, store }) => state === 'Offline' && !this.has(store, field))
     );
   }
 
   /** Returns true if the input shows this field of one of the stores in `tikv`. The field can then be read. */
   has<S extends StoreWith<never>, F extends Field>(store: S, field: F): store is S & StoreWith<F> {
-    const reported = this.cluster.storeById.get(store.id)?.reported;
+    const reported = this.described.storeById.get(store.id)?.reported;
     return reported !== undefined && fieldRows[field].read(reported) !== undefined;
   }
 
@@ -111,21 +111,21 @@ export class Evidence {
   });
 
   addressOf({ id }: StoreWith<never>): string {
-    return this.cluster.storeById.get(id)?.node.id ?? String(id);
+    return this.described.storeById.get(id)?.node.id ?? String(id);
   }
 
   /** The dumps as they were read. */
   get dumped(): RunningState | undefined {
-    return this.cluster.source.cluster.running?.state;
+    return this.described.source.cluster.running?.state;
   }
 
   /** Returns the location labels of the rule for most data. */
   readonly levels = once((): readonly string[] => {
-    const { classes, view } = this.cluster;
+    const { classes, view } = this.described;
     return classes[0]?.rules[0]?.locationLabels ?? view.config.replication.locationLabels;
   });
 
-  readonly target = once(() => commandTargetOf(this.cluster, []));
+  readonly target = once(() => commandTargetOf(this.described, []));
 
   /** Returns a step with the lines that its commands need before them. */
   step(title: Message, ...commands: Parameters<typeof commandsWithSetup>[0]): Unrendered<NextStep>[] {

@@ -24,9 +24,9 @@ export const manySmallRegions = symptomOf({
   isOfCluster: true,
   fields: ['regionCount', 'regionSizeMib'],
   find: (evidence) => {
-    const { up, cluster } = evidence;
+    const { up, described } = evidence;
     const size = meanRegionMib(up);
-    return regionCountOf(evidence) >= initialRegionCount && size > 0 && size < mergeLimitMib(cluster)
+    return regionCountOf(evidence) >= initialRegionCount && size > 0 && size < mergeLimitMib(described)
       ? up.slice(0, 1)
       : [];
   },

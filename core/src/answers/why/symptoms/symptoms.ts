@@ -93,7 +93,7 @@ export function withSymptoms(modelled: Unrendered<WhyResult>, evidence: Evidence
   // Stuck Regions are worse than a store that only differs, and the order of the steps of a repair matters.
   const isStuck = Boolean(answer.overall?.regions.stuck);
   const isRepair = worst.symptom.causes === repairCauses;
-  const isFull = takesNoReplicas(evidence.cluster, worst.store);
+  const isFull = takesNoReplicas(evidence.described, worst.store);
   const keepsSteps =
     answer.next.length > 0 && (isStuck || isRepair || isFull || answer.outcome.status === 'failed');
   return {
@@ -133,7 +133,7 @@ function sightingsOf(evidence: Evidence, storeId?: number): Sighting[] {
           const address = evidence.addressOf(store);
           const causes = symptom.causes.map((cause) => judgeCause(cause, evidence, { store, has }));
           const text = symptom.describe(evidence, store, address);
-          const disk = symptom.isAboutSpace && diskOfStore(evidence.cluster, address)?.account;
+          const disk = symptom.isAboutSpace && diskOfStore(evidence.described, address)?.account;
           return {
             symptom,
             store,

@@ -7,7 +7,7 @@ import { repairCauses } from './causes/repairs';
 import type { EvidenceOf } from './evidence';
 
 /** Counts the Regions of the dump that have fewer peers than `max-replicas`. */
-const shortRegionCount = remembered(({ cluster: { regions, view } }: EvidenceOf<never>): number => {
+const shortRegionCount = remembered(({ described: { regions, view } }: EvidenceOf<never>): number => {
   const starts = regions?.columns.starts.subarray(0, regions.count + 1) ?? new Uint32Array();
   const { maxReplicas } = view.config.replication;
   return starts.filter((start, index) => (starts[index + 1] ?? Infinity) - start < maxReplicas).length;
@@ -21,12 +21,12 @@ export const tooFewPeers = symptomOf({
   fields: ['regionCount'],
   find: (evidence) =>
     evidence.tikv.every(({ state, store }) => state === 'Up' || store.regionCount === 0) &&
-    (evidence.cluster.shortfall || (shortRegionCount(evidence) > 0 && evidence.stuck().length > 0))
+    (evidence.described.shortfall || (shortRegionCount(evidence) > 0 && evidence.stuck().length > 0))
       ? evidence.up.slice(0, 1)
       : [],
   describe: (evidence) =>
-    evidence.cluster.shortfall && !evidence.cluster.regions?.isWhole
-      ? shortfallHeadline(evidence.cluster.shortfall)
+    evidence.described.shortfall && !evidence.described.regions?.isWhole
+      ? shortfallHeadline(evidence.described.shortfall)
       : message(tr('Replicas are missing in {count} of the Regions'), {
           count: printNumber(shortRegionCount(evidence)),
         }),

@@ -30,11 +30,11 @@ const maxTrafficSpread = 10;
  * Returns a note that advises measuring `query_bytes`. The note is given only if the estimate of the traffic cost is
  * too wide and measuring would at least halve its spread.
  */
-export function trafficNotes(wish: Wish, { cluster, design }: FoundDesign, horizon: number): Message[] {
+export function trafficNotes(wish: Wish, { described, design }: FoundDesign, horizon: number): Message[] {
   const spreadOf = (cost: Interval | undefined) => (cost && cost.low > 0 ? cost.high / cost.low : 1);
   const currentSpread = spreadOf(design.bill.find(({ what }) => what === 'traffic')?.costPerMonth);
   if (currentSpread <= maxTrafficSpread) return [];
-  const { subject, sheet } = cluster.demand;
+  const { subject, sheet } = described.demand;
   // Pretend that `query_bytes` was measured at its middle estimate.
   const { plan } = withPlanChanges(wish, {
     'formulas.query_bytes': `${Math.round(sheet.value('query_bytes')?.mid ?? 0)} B`,
@@ -55,8 +55,8 @@ export function trafficNotes(wish: Wish, { cluster, design }: FoundDesign, horiz
 }
 
 /** Returns the assumptions behind the bill, except those that the plan measures or overrides. */
-export function billAssumptions({ cluster, design }: FoundDesign): Message[] {
-  const { subject, sheet } = cluster.demand;
+export function billAssumptions({ described, design }: FoundDesign): Message[] {
+  const { subject, sheet } = described.demand;
   const { plan } = subject;
   const midValueOf = (name: string) => sheet.value(name)?.mid ?? 0;
   const isOverridden = (formula: string) => plan?.formulas.some(({ name }) => name === formula);
@@ -75,7 +75,7 @@ export function billAssumptions({ cluster, design }: FoundDesign): Message[] {
       }),
     );
   }
-  if (!hasGrowth(cluster.demand)) assumptions.push(message(messages.noGrowth));
+  if (!hasGrowth(described.demand)) assumptions.push(message(messages.noGrowth));
   if (costIn(design, 'traffic') > 0 && subject.workload.knowsQueries && !isOverridden('crossing_traffic'))
     assumptions.push(
       message(messages.traffic, {

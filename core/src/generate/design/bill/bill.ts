@@ -17,12 +17,12 @@ type DesignCosts = Pick<Design, 'bill' | 'costPerMonth' | 'costUnit' | 's3CostPe
  */
 export function designCostsOf(
   { options }: Wish,
-  cluster: Description,
+  described: Description,
   nodes: readonly DesignNodes[],
   isPriced: boolean,
 ): DesignCosts {
   const bill = isPriced
-    ? pricedLines(cluster, options.horizon)
+    ? pricedLines(described, options.horizon)
     : nodes.map(({ component, costPerMonth }) => machineLine(component, costPerMonth));
   const s3CostPerMonth = costIn({ bill }, 's3');
   return {

@@ -74,9 +74,9 @@ export function closeReadsPayOff(withLeaderReads: FoundDesign, withCloseReads: F
 }
 
 /** Returns the notes for a plan with close reads, such as the SQL statement that the user has to run. */
-export function closeReadsNotes(wish: Wish, { cluster }: FoundDesign): Message[] {
+export function closeReadsNotes(wish: Wish, { described }: FoundDesign): Message[] {
   if (!usesCloseReads(wish)) return [];
-  const mode = cluster.demand.subject.plan?.workload.replicaRead?.value;
+  const mode = described.demand.subject.plan?.workload.replicaRead?.value;
   if (mode === undefined) return [message(messages.oneZone)];
   return [message(messages.set, { mode })];
 }

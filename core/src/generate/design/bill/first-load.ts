@@ -28,28 +28,29 @@ const minUncertainty = 1.1;
  */
 export function* firstLoadOf(
   wish: Wish,
-  { candidate, cluster, design }: FoundDesign,
+  { candidate, described, design }: FoundDesign,
   [firstPurchase]: readonly Purchase[],
 ): Steps<Pick<Design, 'firstLoad'>> {
-  const { disks } = disksOf(cluster);
-  const work = diskWorkOf(cluster.demand, 'tikv');
+  const { disks } = disksOf(described);
+  const work = diskWorkOf(described.demand, 'tikv');
   if (candidate === undefined || candidate.isAllShared || !disks?.isEstimated || work === undefined)
     return {};
-  const bytesAt = (end: 'mid' | 'high') => work.amount({ month: 0, end }, cluster.demand.subject.stores);
+  const bytesAt = (end: 'mid' | 'high') => work.amount({ month: 0, end }, described.demand.subject.stores);
   const uncertainty = bytesAt('high') / bytesAt('mid');
   if (!(uncertainty >= minUncertainty)) return {};
   const { tikv } = candidate.nodes;
   const [step, stores] = [candidate.domains.length, nodesPerMachineOf(wish, 'tikv', tikv.machine)];
   const horizon = Math.min(firstMonths, wish.options.horizon);
   const trial = { ...wish, isTrial: true, options: { ...wish.options, horizon } };
-  const forHighEstimate = (tikv.count * disks.fill * uncertainty) / lowSpaceShare(cluster.demand);
-  const forFirstMonths = fewerMachines(trial, cluster, candidate, { counts: design.nodes }).nodes.tikv.count;
+  const forHighEstimate = (tikv.count * disks.fill * uncertainty) / lowSpaceShare(described.demand);
+  const forFirstMonths = fewerMachines(trial, described, candidate, { counts: design.nodes }).nodes.tikv
+    .count;
   const bought = firstPurchase?.nodes.find(({ component }) => component === 'tikv')?.count ?? 0;
   const fewest = Math.max(forFirstMonths, step * Math.ceil(forHighEstimate / step));
   for (let count = fewest; count * stores <= bought && count < tikv.count; count += step) {
     const nodes = { ...candidate.nodes, tikv: { ...tikv, count } };
     const verdict = yield* acceptOrRefuse(candidateFiles(trial, { ...candidate, nodes }), trial);
-    const fill = 'cause' in verdict ? undefined : disksOf(verdict.cluster).disks?.fill;
+    const fill = 'cause' in verdict ? undefined : disksOf(verdict.described).disks?.fill;
     if (fill !== undefined) return { firstLoad: { count: count * stores, fill } };
   }
   return {};

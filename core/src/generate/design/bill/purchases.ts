@@ -30,7 +30,7 @@ const coveredShares = [0.9, 0.98];
 
 /** An intermediate cluster on the way to the full design. */
 interface InterimCluster {
-  readonly cluster: Description;
+  readonly described: Description;
   readonly counts: readonly { readonly component: Component; readonly count: number }[];
 }
 
@@ -48,14 +48,14 @@ export function* purchasesOf(wish: Wish, found: FoundDesign, search: Search): St
 
   // Machines that the roles share are the fewest that will do, and cannot be bought role by role.
   const quarterEnds =
-    hasGrowth(found.cluster.demand) && !found.candidate?.isAllShared
+    hasGrowth(found.described.demand) && !found.candidate?.isAllShared
       ? [3, 2, 1].map((quarter) => Math.ceil((horizon * quarter) / 4))
       : [];
-  let next: PurchaseStep = { cluster: found.cluster, counts: found.design.nodes, untilMonth: horizon };
+  let next: PurchaseStep = { described: found.described, counts: found.design.nodes, untilMonth: horizon };
   const steps = [next];
   // The steps are computed backwards from the full design. If that design is enough in at least `recommendedShare` of
   // the futures, every step must reach that share too. Otherwise the steps are sized for the middle estimates.
-  const isLikelyToLast = likelihoodOf(wish, found.cluster) >= recommendedShare;
+  const isLikelyToLast = likelihoodOf(wish, found.described) >= recommendedShare;
   for (const untilMonth of new Set(quarterEnds.filter((month) => month < horizon))) {
     for (const share of isLikelyToLast ? coveredShares : [undefined]) {
       const trial: Wish = {
@@ -66,11 +66,11 @@ export function* purchasesOf(wish: Wish, found: FoundDesign, search: Search): St
         reserve:
           share === undefined
             ? (demand) => demand
-            : new FutureLoads(found.cluster.demand, untilMonth, wish.costs).reserve(allowedMisses(share)),
+            : new FutureLoads(found.described.demand, untilMonth, wish.costs).reserve(allowedMisses(share)),
       };
       const step = yield* smallerStep(trial, found, next, search);
       if (step === undefined) break;
-      if (isLikelyToLast && likelihoodOf(trial, step.cluster) < recommendedShare) continue;
+      if (isLikelyToLast && likelihoodOf(trial, step.described) < recommendedShare) continue;
       next = { ...step, untilMonth };
       steps.unshift(next);
       break;
@@ -97,14 +97,14 @@ function* smallerStep(
   // nodes to today's cluster, run the search again with the trial's shorter horizon.
   if (found.candidate === undefined) {
     const grownDesign = (yield* search(trial)).found;
-    const step = grownDesign && { cluster: grownDesign.cluster, counts: grownDesign.design.nodes };
+    const step = grownDesign && { described: grownDesign.described, counts: grownDesign.design.nodes };
     return step && isSmaller(step) ? step : undefined;
   }
-  const candidate = fewerMachines(trial, found.cluster, found.candidate, next);
+  const candidate = fewerMachines(trial, found.described, found.candidate, next);
   const counts = nodeGroupsOf(trial, candidate).map(({ component, nodes }) => ({ component, count: nodes }));
   if (!isSmaller({ counts })) return undefined;
   const verdict = yield* acceptOrRefuse(candidateFiles(trial, candidate), trial);
-  return 'cause' in verdict ? undefined : { cluster: verdict.cluster, counts };
+  return 'cause' in verdict ? undefined : { described: verdict.described, counts };
 }
 
 /**
@@ -113,11 +113,11 @@ function* smallerStep(
  */
 export function fewerMachines(
   trial: Wish,
-  cluster: Description,
+  described: Description,
   candidate: Candidate,
   next: Pick<InterimCluster, 'counts'>,
 ): Candidate {
-  const counters = countersOf(cluster, trial.reserve?.(cluster.demand) ?? cluster.demand);
+  const counters = countersOf(described, trial.reserve?.(described.demand) ?? described.demand);
   const outlook = { month: trial.options.horizon, end: 'mid' } as const;
   const domainCount = candidate.domains.length;
   const reducedChoice = (role: 'tikv' | 'tidb' | 'tiflash', choice: Choice): Choice => {
@@ -146,7 +146,7 @@ function purchaseOf(
   step: PurchaseStep,
   previous: PurchaseStep | undefined,
 ): Purchase {
-  const { untilMonth, cluster } = step;
+  const { untilMonth, described } = step;
   const costs = design.nodes.map(
     (group) => (group.costPerMonth * countIn(step, group.component)) / (group.count || 1),
   );
@@ -163,8 +163,8 @@ function purchaseOf(
       };
     }),
     machineCostPerMonth: cents(sum(costs)),
-    holds: holdingShareOf(cluster, untilMonth),
-    holdsAtAssumedCost: holdingShareOf(cluster, untilMonth, 'assumed'),
+    holds: holdingShareOf(described, untilMonth),
+    holdsAtAssumedCost: holdingShareOf(described, untilMonth, 'assumed'),
   };
 }
 

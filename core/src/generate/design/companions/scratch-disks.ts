@@ -13,12 +13,12 @@ import type { Wish } from '../wish';
  * - Each TiDB needs the whole space, so more nodes do not help. A disk that is too small gives Infinity, which rules it
  *   out, but only if another machine on offer has a large enough disk.
  */
-export function countForDisks(wish: Wish, cluster: Description, role: Role, diskBytes: number): number {
+export function countForDisks(wish: Wish, described: Description, role: Role, diskBytes: number): number {
   if ((role !== 'tidb' && role !== 'ticdc') || diskBytes === 0) return 0;
-  const neededBytesPerNode = leastDiskOf(cluster, role, wish.options.horizon);
+  const neededBytesPerNode = leastDiskOf(described, role, wish.options.horizon);
   if (role === 'ticdc')
     return Math.ceil(
-      (neededBytesPerNode * instancesOf(cluster.demand.subject.cluster, role).length) / diskBytes,
+      (neededBytesPerNode * instancesOf(described.demand.subject.cluster, role).length) / diskBytes,
     );
   const shouldUseLargerDisk =
     diskBytes < neededBytesPerNode &&

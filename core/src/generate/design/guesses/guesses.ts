@@ -50,7 +50,7 @@ export interface WeighedGuess extends Pick<OpenGuess, 'names'> {
 }
 
 interface DesignedCluster {
-  readonly cluster: Description;
+  readonly described: Description;
   readonly design: Pick<Design, 'nodes'>;
 }
 
@@ -63,10 +63,10 @@ export function* guessesOf(
   horizon: number,
   language: Language,
 ): Steps<WeighedGuess[]> {
-  const baseline = needsOf(designed, designed.cluster.demand, horizon);
+  const baseline = needsOf(designed, designed.described.demand, horizon);
   const ranked: WeighedGuess[] = [];
   for (const { key, demand, names, template, args, needsTraffic, hasNoMargin } of openGuesses(
-    designed.cluster,
+    designed.described,
   )) {
     const atHighEnd = needsOf(designed, demand, horizon);
     const [extraTrafficCost, usedSpareCost] = [
@@ -84,7 +84,7 @@ export function* guessesOf(
     const effect = effectOf(lacking, extraTrafficCost);
     const sentence = render(message(template, { ...args, effect }), language);
     const format = formatIn(language);
-    const needsTrial = needsTraffic && isNewCluster(designed.cluster);
+    const needsTrial = needsTraffic && isNewCluster(designed.described);
     const loads = atHighEnd.components.flatMap(({ component, use }, index) => {
       const factor = Number((use / (baseline.components[index]?.use || use || 1)).toPrecision(3));
       return factor > 1 ? { component, factor } : [];
@@ -127,13 +127,13 @@ export function* guessesOf(
  * - `traffic`: the monthly cost of the traffic.
  * - `components`: each component with its needed and present nodes, and its highest use as a share of the limit.
  */
-function needsOf({ cluster, design }: DesignedCluster, demand: Demand, month: number) {
+function needsOf({ described, design }: DesignedCluster, demand: Demand, month: number) {
   const outlook = { month, end: 'mid' } as const;
   // Caches fill the memory under any load, so memory use is not a sign of load.
-  const usages = judgedUsages(placedFleetOf(cluster), demand, outlook).filter(
+  const usages = judgedUsages(placedFleetOf(described), demand, outlook).filter(
     ({ resource }) => resource !== 'memory',
   );
-  const components = countersOf(cluster, demand).map(({ component, count }) => {
+  const components = countersOf(described, demand).map(({ component, count }) => {
     const nodes = design.nodes.filter((entry) => entry.component === component);
     const sharesOfLimit = usages
       .filter((usage) => usage.component === component)

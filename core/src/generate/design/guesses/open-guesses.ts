@@ -114,8 +114,8 @@ const exampleGrowth = 0.3;
  * Returns one guess for each uncertain input, with that input at its high end and all others at their middle. Also
  * returns a guess for each growth rate that the plan omits.
  */
-export function openGuesses(cluster: Description): OpenGuess[] {
-  const { subject, sheet } = cluster.demand;
+export function openGuesses(described: Description): OpenGuess[] {
+  const { subject, sheet } = described.demand;
   const { plan, profile, workload } = subject;
   if (plan === undefined) return [];
 
@@ -136,23 +136,23 @@ export function openGuesses(cluster: Description): OpenGuess[] {
       args: { rate: printShare(exampleGrowth) },
     };
   });
-  return [...rangeGuesses, ...queryCostGuess(cluster), ...growthGuesses];
+  return [...rangeGuesses, ...queryCostGuess(described), ...growthGuesses];
 }
 
 /** Returns the guess at the CPU time of a query, or none if that time is certain or no figure rests on it. */
-function queryCostGuess(cluster: Description): OpenGuess[] {
-  const { subject, sheet } = cluster.demand;
-  const cost = queryCostOf(cluster);
+function queryCostGuess(described: Description): OpenGuess[] {
+  const { subject, sheet } = described.demand;
+  const cost = queryCostOf(described);
   const role = queryRoles.find((one) => cost?.ms[one]);
   if (cost === undefined || role === undefined) return [];
   const names = queryRoles.map((one) => `${one}_query_factor`);
   const demand = demandOf(subject, subject.profile, { ...defaultSampling, raised: new Set(names) });
   const [mid = 0, high = 0] = [sheet, demand.sheet].map((one) => one.value(`${role}_cost`)?.mid);
   if (high <= mid) return [];
-  const cached = cachedDemandOf(cluster);
+  const cached = cachedDemandOf(described);
   const args = {
     name: componentNames[role],
-    mid: printQueryMs(cluster.demand, role),
+    mid: printQueryMs(described.demand, role),
     ms: cached ? printQueryMs(cached, role) : '',
     high: printQueryMs(demand, role),
   };

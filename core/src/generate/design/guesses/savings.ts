@@ -75,7 +75,7 @@ function* savingOf(
   // The search needs `candidate`, the chosen layout and machines, which only the design of a new cluster has. With a
   // latency target nothing is saved either, because the CPUs must stay partly idle whatever is measured.
   if (candidate === undefined || candidate.isAllShared || wish.plan.objectives.p99 !== undefined) return 0;
-  const { subject } = cheapest.cluster.demand;
+  const { subject } = cheapest.described.demand;
   const sampling = { ...defaultSampling, pinned: new Set(names) };
   const demand = demandOf(subject, subject.profile, sampling);
   const futureLoads = new FutureLoads(demand, wish.options.horizon, wish.costs);

@@ -16,11 +16,11 @@ import type { FoundDesign } from '../attempt';
  * Returns the fill of the fullest TiKV disk, if the files give one. As in the table of `size`, an estimate leaves out
  * TiKV's placeholder file, which is taken off the limit instead.
  */
-export function disksOf(cluster: Description): Pick<Design, 'disks'> {
-  const fullest = diskFills(cluster).find(({ node }) => node.role === 'tikv');
+export function disksOf(described: Description): Pick<Design, 'disks'> {
+  const fullest = diskFills(described).find(({ node }) => node.role === 'tikv');
   if (fullest === undefined) return {};
   const isEstimated = fullest.standing === 'estimated';
-  const fill = isEstimated ? fullest.need * writableShare(cluster.demand) : fullest.fill;
+  const fill = isEstimated ? fullest.need * writableShare(described.demand) : fullest.fill;
   return { disks: { fill: Number(fill.toPrecision(4)), isEstimated } };
 }
 
@@ -28,8 +28,8 @@ export function disksOf(cluster: Description): Pick<Design, 'disks'> {
  * Returns what PD can do about a lost machine, and about the loss that the design survives. The search has already
  * checked the room that the plan keeps, so only the locations are judged here.
  */
-export function repairOf({ cluster, design }: FoundDesign): Pick<Design, 'repair'> {
-  const models = modelsToJudge(cluster, 'formulas');
+export function repairOf({ described, design }: FoundDesign): Pick<Design, 'repair'> {
+  const models = modelsToJudge(described, 'formulas');
   const machines = models?.[0].levels.find(({ isMachine }) => isMachine);
   if (models === undefined || machines === undefined) return {};
   // A design treats its domains alike, so the one with the most stores stands for all.
@@ -40,9 +40,9 @@ export function repairOf({ cluster, design }: FoundDesign): Pick<Design, 'repair
   if (isBlocked(machines)) return { repair: { machine: 'blocked' } };
   const survived = models[0].levels.find(({ level }) => levelWord(level).toLowerCase() === design.survives);
   const waits = survived && isBlocked(survived) && { waitsFor: design.survives };
-  if (keepsRepairRoom(cluster.demand.subject.plan) && disksOf(cluster).disks)
+  if (keepsRepairRoom(described.demand.subject.plan) && disksOf(described).disks)
     return { repair: { machine: 'rebuilds', ...waits } };
-  const room = roomOf(cluster, 'anywhere');
+  const room = roomOf(described, 'anywhere');
   // `fullest` is empty if another resource limits the data before the disks do.
   return { repair: { machine: 'with-room', ...(room?.fullest.length && { maxFill: room.fill }), ...waits } };
 }

@@ -39,20 +39,20 @@ const evenOdds = 0.5;
 export function* fewerStoresDesign(
   given: Wish,
   cheapest: FoundDesign,
-  { candidate, design, cluster }: FoundDesign,
+  { candidate, design, described }: FoundDesign,
 ): Steps<{ readonly wish: Wish; readonly found: FoundDesign } | undefined> {
   const { repair, rebuild } = given.plan.objectives;
   if (candidate === undefined || candidate.isAllShared || (repair ?? rebuild) !== undefined) return undefined;
   const { level, domains, replicas, nodes } = candidate;
   if (level === 'host' || domains.length !== replicas) return undefined;
   const tikv = { ...nodes.tikv, count: nodes.tikv.count - domains.length };
-  const fillsGap = tikv.count === 2 * replicas && (disksOf(cluster).disks?.fill ?? 1) < nearlyEmpty;
+  const fillsGap = tikv.count === 2 * replicas && (disksOf(described).disks?.fill ?? 1) < nearlyEmpty;
   const saving = (domains.length * costOf(tikv.machine)) / design.costPerMonth;
   if (tikv.count <= replicas || (saving < minSaving && !fillsGap)) return undefined;
   const wish = withPlanChanges(given, { 'objectives.repair': 'replace' });
   const found = yield* checkCandidate(wish, { ...candidate, nodes: { ...nodes, tikv } });
   if ('cause' in found || found.design.costPerMonth === cheapest.design.costPerMonth) return undefined;
-  const likelihood = likelihoodOf(wish, found.cluster);
+  const likelihood = likelihoodOf(wish, found.described);
   return likelihood >= (fillsGap ? evenOdds : recommendedShare) ? { wish, found } : undefined;
 }
 

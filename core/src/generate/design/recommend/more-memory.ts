@@ -13,11 +13,11 @@ const enough = tr(
  * Returns that sentence if twice or four times the memory helps. Machines that state the speed of their disks need
  * none, because the search has weighed their memory against that speed.
  */
-export function moreMemoryAdvice({ cluster, size }: FoundDesign, horizon: number): Message[] {
+export function moreMemoryAdvice({ described, size }: FoundDesign, horizon: number): Message[] {
   const isTooSlow = size.outcome.conditions.some(
     ({ what, status }) => what === 'disk-speed' && status === 'unknown',
   );
   if (!isTooSlow) return [];
-  const larger = memorySizesOf(cluster, size.needs, horizon, [2, 4]).find(({ status }) => status === 'ok');
+  const larger = memorySizesOf(described, size.needs, horizon, [2, 4]).find(({ status }) => status === 'ok');
   return larger ? [message(enough, { bytes: printHardwareBytes(larger.memoryBytes) })] : [];
 }

@@ -22,7 +22,7 @@ const knownFutureLoads = remembered((_: FoundDesign) => new Map<string, FutureLo
 
 /** Returns the futures of a design's demand, for the horizon and the query costs of the wish. */
 function futureLoadsOf({ options: { horizon }, costs }: Wish, found: FoundDesign): FutureLoads {
-  const make = () => new FutureLoads(found.cluster.demand, horizon, costs);
+  const make = () => new FutureLoads(found.described.demand, horizon, costs);
   return cached(knownFutureLoads(found), `${horizon} ${costs}`, make);
 }
 
@@ -52,7 +52,7 @@ function* searchWithinOdds(wish: Wish, odds: Odds, search: Search): Steps<Attemp
   // different hardware changes the futures slightly.
   for (let stride = 1, { misses } = odds; ; stride *= 2) {
     const attempt = yield* search(withOdds(wish, { ...odds, misses }));
-    const missed = attempt.found ? futureCount * (1 - likelihoodOf(wish, attempt.found.cluster)) : 0;
+    const missed = attempt.found ? futureCount * (1 - likelihoodOf(wish, attempt.found.described)) : 0;
     if (missed <= odds.misses) return attempt;
     if (misses === 0) return { rejected: [] };
     misses = Math.max(0, misses - Math.max(stride, Math.floor((missed - odds.misses) / 2)));
@@ -67,7 +67,8 @@ export function withOdds(wish: Wish, odds: Odds): Wish {
 /** Returns true if a design meets all requirements for a recommendation. */
 export function isSound(wish: Wish, found: FoundDesign): boolean {
   return (
-    unacceptedGradeProblems(wish, found).length === 0 && likelihoodOf(wish, found.cluster) >= recommendedShare
+    unacceptedGradeProblems(wish, found).length === 0 &&
+    likelihoodOf(wish, found.described) >= recommendedShare
   );
 }
 
@@ -75,7 +76,7 @@ export function isSound(wish: Wish, found: FoundDesign): boolean {
 export function* soundDesign(wish: Wish, cheapest: FoundDesign, search: Search): Steps<Attempt> {
   const { horizon, from } = wish.options;
   const cheapestIfSound = isSound(wish, cheapest) ? { found: cheapest, rejected: [] } : undefined;
-  const tidbMisses = countMissedFutures(cheapest.cluster, horizon, 'tidb', wish.costs);
+  const tidbMisses = countMissedFutures(cheapest.described, horizon, 'tidb', wish.costs);
   // TiDB may cause only a part of the allowed misses. If it causes more in a new cluster, search for another design
   // even though the cheapest is sound.
   if (cheapestIfSound && (from || tidbMisses === 0 || tidbMisses <= futureLoadsOf(wish, cheapest).tidbMisses))
@@ -101,9 +102,9 @@ export function* cpuMarginDesign(
   recommended: FoundDesign,
   search: Search,
 ): Steps<FoundDesign | undefined> {
-  const { subject } = recommended.cluster.demand;
+  const { subject } = recommended.described.demand;
   const isGuessed = queryRoles.some((role) => isCpuGuessed(subject, role));
-  if (!isGuessed || likelihoodOf(wish, recommended.cluster) < recommendedShare) return undefined;
+  if (!isGuessed || likelihoodOf(wish, recommended.described) < recommendedShare) return undefined;
   const { found } = yield* soundDesign(withCpuMargin(wish), recommended, search);
   return found === recommended ? undefined : found;
 }
@@ -122,7 +123,7 @@ export function withCpuMargin(wish: Wish): Wish {
  */
 export function* nearestDesign(wish: Wish, cheapest: FoundDesign, search: Search): Steps<FoundDesign> {
   const gradeProblems = gradeProblemsOf(wish, cheapest);
-  const cheapestLikelihood = likelihoodOf(wish, cheapest.cluster);
+  const cheapestLikelihood = likelihoodOf(wish, cheapest.described);
   const isTooSmallForTests = gradeProblems.some(({ grade }) => grade === 'any');
   // Skip the best grade of machines, `production`. That leaves `tests` and `any`.
   for (const grade of grades.slice(1)) {
@@ -130,7 +131,7 @@ export function* nearestDesign(wish: Wish, cheapest: FoundDesign, search: Search
     const baseline = isTooSmallForTests && grade === 'tests' ? (yield* search(relaxedWish)).found : cheapest;
     if (baseline === undefined) continue;
     const baselineLikelihood =
-      baseline === cheapest ? cheapestLikelihood : likelihoodOf(wish, baseline.cluster);
+      baseline === cheapest ? cheapestLikelihood : likelihoodOf(wish, baseline.described);
     // Lower the required share of the futures step by step, as long as it is above the baseline's share.
     for (let share = recommendedShare; share > baselineLikelihood; share -= shareStep) {
       const { found } = yield* lastingDesign(relaxedWish, cheapest, share, search);

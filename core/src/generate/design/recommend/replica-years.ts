@@ -19,9 +19,9 @@ const messages = {
 };
 
 /** Returns the year that `survive` gives for the files of a design. */
-export function* yearOf({ cluster }: FoundDesign): Steps<Unrendered<Yearly> | undefined> {
-  const hasRates = cluster.demand.subject.plan?.failures.levels.size;
-  return hasRates ? yield* judgingYear(modelsToJudge(cluster, 'sample')) : undefined;
+export function* yearOf({ described }: FoundDesign): Steps<Unrendered<Yearly> | undefined> {
+  const hasRates = described.demand.subject.plan?.failures.levels.size;
+  return hasRates ? yield* judgingYear(modelsToJudge(described, 'sample')) : undefined;
 }
 
 /**

@@ -62,11 +62,11 @@ const messages = {
 /** Returns the sentence on the data, the queries and the failure that a design is made for. */
 export function loadSentence(
   { options }: Wish,
-  { cluster, design }: FoundDesign,
+  { described, design }: FoundDesign,
   outcome: AnswerOutcome,
   isRecommended: boolean,
 ) {
-  const { demand } = cluster;
+  const { demand } = described;
   const qps = demand.subject.workload.given.get('qps')?.value.mid;
   const data = statedAmount(demand);
   const today = qps ? message(messages.dataAndQps, { data, qps: printNumber(qps) }) : data;
@@ -85,8 +85,8 @@ export function loadSentence(
 }
 
 /** Names what most often runs short in a design that may be too small. */
-export function shortageReason({ options, costs }: Wish, { cluster }: FoundDesign): Message | undefined {
-  const [first] = shortagesOf(cluster, options.horizon, costs);
+export function shortageReason({ options, costs }: Wish, { described }: FoundDesign): Message | undefined {
+  const [first] = shortagesOf(described, options.horizon, costs);
   return (
     first &&
     message(messages.shortage, {
@@ -98,11 +98,11 @@ export function shortageReason({ options, costs }: Wish, { cluster }: FoundDesig
 
 /** Returns one statement on TiKV, one on TiDB, and one on the nodes that are only a margin. */
 export function countReasons({ options: { horizon } }: Wish, found: FoundDesign) {
-  const { cluster, design } = found;
-  const { demand } = cluster;
+  const { described, design } = found;
+  const { demand } = described;
   const { replicas, survives: level } = design;
   const grows = changesOverTime(demand.forecast);
-  const usages = judgedUsages(placedFleetOf(cluster), demand, { month: horizon, end: 'mid' });
+  const usages = judgedUsages(placedFleetOf(described), demand, { month: horizon, end: 'mid' });
   const countOf = (wanted: Component) =>
     sum(design.nodes.map(({ component, count }) => (component === wanted ? count : 0)));
   // Caches fill the memory under any load, so its use explains no count.
@@ -128,14 +128,14 @@ export function countReasons({ options: { horizon } }: Wish, found: FoundDesign)
 
   const [tikv, tidb, count] = [tightestOf('tikv'), tightestOf('tidb'), countOf('tikv')];
   const isFewest = count <= replicas;
-  const fill = disksOf(cluster).disks?.fill;
+  const fill = disksOf(described).disks?.fill;
   const isTextbook = demand.subject.profile === 'textbook';
   const laterUse = usages.find(
     (one) => one.component === 'tikv' && one.resource === 'disk-space' && one.failure === undefined,
   )?.use;
   const laterFill = grows && !isTextbook ? (laterUse ?? 0) * writableShare(demand) : 0;
   const hasRoom = !isFewest && repairOf(found).repair?.machine === 'rebuilds';
-  const room = hasRoom && !isTextbook ? roomOf(cluster, 'anywhere') : undefined;
+  const room = hasRoom && !isTextbook ? roomOf(described, 'anywhere') : undefined;
   // `fullest` is empty if another resource limits the data before the disks do.
   const limit = room?.fullest.length && room.fill > Math.max(fill ?? 0, laterFill) ? room.fill : 0;
   const plainDisks = isFewest && replicas > 1 ? messages.theirDisks : messages.disks;

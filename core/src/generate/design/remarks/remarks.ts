@@ -77,7 +77,7 @@ export function designRemarks(
   isRecommended: boolean,
 ) {
   const { horizon, onlyCheapest, language } = wish.options;
-  const { design, cluster, findings, notes } = found;
+  const { design, described, findings, notes } = found;
   const { decidedBy } = outcome;
   const doubt = (id: string, decides: boolean, texts: Row['texts']): Row => ({
     ...row(id, decides ? 'reason' : 'also', 'vital', texts, ['doubts', 'notes']),
@@ -103,7 +103,7 @@ export function designRemarks(
     row('shared-layout', 'todo', 'main', options.sharedMachines ?? [], ['notes', 'offers']),
     row('further-option', 'todo', 'detail', options.further ?? []),
     row('instead', 'todo', 'main', options.instead ?? [], ['instead']),
-    row('scaled-size', 'assumed', 'main', scaledSizeNotes(cluster.demand)),
+    row('scaled-size', 'assumed', 'main', scaledSizeNotes(described.demand)),
     row('more-memory', 'also', 'main', moreMemoryAdvice(found, horizon)),
     row('relative-costs', 'assumed', 'detail', [
       design.costUnit === 'relative' && message(relativeCostsNote),
@@ -114,12 +114,12 @@ export function designRemarks(
       'disk-speed',
       'also',
       decidedBy === 'disk-speed' ? 'detail' : 'main',
-      speedNotes(cluster, horizon).texts,
+      speedNotes(described, horizon).texts,
     ),
     row('check-speed', 'todo', 'main', [decidedBy === 'disk-speed' && message(messages.checkSpeed)], []),
     ...notes.map(({ kind, text }) => row(kind, ...notePlaces[kind], [text])),
-    row('leaders', design.leaders ? 'todo' : 'assumed', 'main', leaderNotes(design, cluster)),
-    row('links', 'assumed', 'detail', linkNotes(wish.plan, cluster)),
+    row('leaders', design.leaders ? 'todo' : 'assumed', 'main', leaderNotes(design, described)),
+    row('links', 'assumed', 'detail', linkNotes(wish.plan, described)),
     row('close-reads', readsClose(wish, found) ? 'todo' : 'also', 'main', closeReadsNotes(wish, found)),
     ...catalogueNotes(wish, found).map(({ id, rank, text }) => row(id, 'also', rank, [text])),
     row(
@@ -168,6 +168,6 @@ function isGeneric(wish: Wish): boolean {
 }
 
 /** A design in one zone drops `replicaRead` from its plan file. */
-function readsClose(wish: Wish, { cluster }: FoundDesign): boolean {
-  return usesCloseReads(wish) && cluster.demand.subject.plan?.workload.replicaRead !== undefined;
+function readsClose(wish: Wish, { described }: FoundDesign): boolean {
+  return usesCloseReads(wish) && described.demand.subject.plan?.workload.replicaRead !== undefined;
 }

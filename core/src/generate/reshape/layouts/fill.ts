@@ -6,7 +6,7 @@ import { domainOf, type Node } from '../../../model/description/nodes';
 import type { Proposal } from '../../../workspace/proposal/proposal';
 import { isIn, locationOf, machinesOf, placeLevelsOf } from '../locations';
 import { adding, copiesOf, removing, times } from '../machines';
-import { described, inTurn, type Step } from '../steps';
+import { descriptionOf, inTurn, type Step } from '../steps';
 import {
   type Census,
   type CountedRole,
@@ -29,8 +29,8 @@ const isCounted = ({ role }: Node) => countedRoles.some((one) => one === role);
 /** Returns the step that gives each site its TiKV, PD and TiDB, and empties all other known places. */
 export function fillingSites(sites: readonly LayoutSite[], oldCopies: number, copies: number): Step {
   return (proposal) => {
-    const cluster = described(proposal);
-    const census = censusOf(cluster, sites);
+    const described = descriptionOf(proposal);
+    const census = censusOf(described, sites);
     const needs = countedRoles.map((role) => {
       const wanted = wantedCounts(census, role, oldCopies, copies);
       return { role, wanted, vacant: vacancies(census, role, wanted) };
@@ -38,7 +38,7 @@ export function fillingSites(sites: readonly LayoutSite[], oldCopies: number, co
     const countsAt = (index: number, field: 'wanted' | 'vacant') =>
       new Map(needs.map((need) => [need.role, need[field][index] ?? 0]));
     const surplus = census.sites.flatMap((site, index) =>
-      surplusIn(cluster, site, countsAt(index, 'wanted')),
+      surplusIn(described, site, countsAt(index, 'wanted')),
     );
     const counted = census.sites.flatMap((site, index) =>
       newMachinesIn(proposal, census, site, countsAt(index, 'vacant')),
@@ -47,7 +47,7 @@ export function fillingSites(sites: readonly LayoutSite[], oldCopies: number, co
       ...withOtherRoles(census, counted).flatMap(({ site, nodes }) => copiesOf(proposal, nodes, site.place)),
       // A role that the cluster lacks has no machine to copy.
       ...needs
-        .filter(({ role }) => machinesWith(cluster.nodes, role).length === 0)
+        .filter(({ role }) => machinesWith(described.nodes, role).length === 0)
         .flatMap(({ role, vacant }) =>
           sites.flatMap(({ place }, index) => times(vacant[index] ?? 0, role, place)),
         ),
@@ -77,11 +77,11 @@ function censusOf({ nodes }: Description, sites: readonly LayoutSite[]): Census 
 
 /** Returns the nodes that a site has too many. The others stay spread over its racks, on as few machines as possible. */
 function surplusIn(
-  cluster: Description,
+  described: Description,
   { nodes }: SettledSite,
   wanted: ReadonlyMap<CountedRole, number>,
 ): Node[] {
-  const levels = placeLevelsOf(cluster);
+  const levels = placeLevelsOf(described);
   const byMachine = groupBy(nodes, ({ machine }) => machine);
   const staying = new Set(nodes.filter((node) => !isCounted(node)));
   for (const [role, count] of wanted) {
@@ -119,7 +119,7 @@ function newMachinesIn(
   vacant: ReadonlyMap<string, number>,
 ): Copy[] {
   // The best model has labels and the usual hardware, and is in the site. Of equal ones, it is the last in the file.
-  const models = machinesOf(described(proposal).nodes)
+  const models = machinesOf(descriptionOf(proposal).nodes)
     .map((nodes) => {
       const [first] = nodes;
       const own = proposal.plan?.hosts.get(first.machineName);

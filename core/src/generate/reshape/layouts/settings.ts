@@ -13,7 +13,7 @@ import type { Proposal } from '../../../workspace/proposal/proposal';
 import { farStoreSettings, type NamedLayout } from '../../new/named-layouts';
 import { leaderPlacesOf } from '../leader-rules';
 import { locationOf, nodesIn, storesOf, zoneLevelOf } from '../locations';
-import { changed, described, inTurn, type Step } from '../steps';
+import { changed, descriptionOf, inTurn, type Step } from '../steps';
 
 const messages = {
   shared: tr('TiKV gets {key}: {value}, as TiDB’s documentation advises for this layout.'),
@@ -42,7 +42,7 @@ function waitingStores({ cluster }: Proposal): Set<string> {
 /** Returns the domain of a level that the election timeouts mark as far: all its stores wait longer, and no others. */
 export function farByTimeouts(proposal: Proposal, level: string): string | undefined {
   const waiting = waitingStores(proposal);
-  const stores = storesOf(described(proposal));
+  const stores = storesOf(descriptionOf(proposal));
   const [name] = stores.flatMap((store) => (waiting.has(store.id) ? locationOf(store, [level])[level] : []));
   const isMarked = stores.every(
     (store) => waiting.has(store.id) === (locationOf(store, [level])[level] === name),
@@ -52,7 +52,7 @@ export function farByTimeouts(proposal: Proposal, level: string): string | undef
 
 function farStores(proposal: Proposal): Set<string> {
   const { far } = leaderPlacesOf(proposal);
-  const nodes = far ? nodesIn(described(proposal), { [far.key]: far.value }) : [];
+  const nodes = far ? nodesIn(descriptionOf(proposal), { [far.key]: far.value }) : [];
   return new Set(storesOf({ nodes }).map(({ id }) => id));
 }
 
@@ -64,10 +64,10 @@ export function withFarTimeouts(before: Proposal): Step {
   return (proposal) => {
     const [wasFar, isFar, waited] = [farStores(before), farStores(proposal), waitingStores(before)];
     if (proposal.cluster.kind !== 'tiup' || isFar.size + waited.size === 0) return changed(proposal, {});
-    const cluster = described(proposal);
-    const level = zoneLevelOf(cluster) ?? '';
+    const described = descriptionOf(proposal);
+    const level = zoneLevelOf(described) ?? '';
     const zones = new Map(
-      [...described(before).nodes, ...cluster.nodes].map((node) => [
+      [...descriptionOf(before).nodes, ...described.nodes].map((node) => [
         node.id,
         locationOf(node, [level])[level],
       ]),

@@ -9,7 +9,7 @@ import { exampleRegions, type NamedLayout } from '../../new/named-layouts';
 import { withCaveat } from '../caveats';
 import { addingLevel, labelling } from '../levels';
 import { machinesOf, placeLevelsOf, storesOf } from '../locations';
-import { changed, described, inTurn, type Step, withNotes } from '../steps';
+import { changed, descriptionOf, inTurn, type Step, withNotes } from '../steps';
 
 const messages = {
   oneZone: tr(
@@ -26,30 +26,31 @@ const messages = {
 };
 
 /** Returns the number of values that TiKV's stores have on a level. */
-export function valueCount(cluster: Description, level: string): number {
-  return new Set(storesOf(cluster).flatMap((store) => domainOf(store, level)?.toLowerCase() ?? [])).size;
+export function valueCount(described: Description, level: string): number {
+  return new Set(storesOf(described).flatMap((store) => domainOf(store, level)?.toLowerCase() ?? [])).size;
 }
 
 /** Returns the levels on which a layout makes its cities and its zones. */
-export function siteLevelsOf(cluster: Description, { regions }: NamedLayout): SiteLevels {
-  return siteLevelsAmong(placeLevelsOf(cluster), (level) => valueCount(cluster, level), regions.length);
+export function siteLevelsOf(described: Description, { regions }: NamedLayout): SiteLevels {
+  return siteLevelsAmong(placeLevelsOf(described), (level) => valueCount(described, level), regions.length);
 }
 
 /** Returns the key under which labels or the plan give the stores a level, whether or not PD knows of it. */
-function statedKey(cluster: Description, level: keyof SiteLevels): string {
+function statedKey(described: Description, level: keyof SiteLevels): string {
   return (
     levelNamed(
-      storesOf(cluster).flatMap(({ domains }) => [...domains.keys()]),
+      storesOf(described).flatMap(({ domains }) => [...domains.keys()]),
       level,
     ) ?? level
   );
 }
 
 /** Returns true if no file gives any store a zone or a region, so that a layout must ask where the machines are. */
-export function storesHaveNoSite(cluster: Description): boolean {
+export function storesHaveNoSite(described: Description): boolean {
   const levels = ['zone', 'region'] as const;
   return (
-    !cluster.isKubernetes && levels.every((level) => valueCount(cluster, statedKey(cluster, level)) === 0)
+    !described.isKubernetes &&
+    levels.every((level) => valueCount(described, statedKey(described, level)) === 0)
   );
 }
 
@@ -60,7 +61,7 @@ function valueOn(machine: readonly Node[], level: string): string | undefined {
 /** Works like `addingLevel`, also for a level that PD has already. */
 function givingValues(level: string, valueFor: (machine: readonly Node[]) => string | undefined): Step {
   return (proposal) => {
-    const { levels, nodes } = described(proposal);
+    const { levels, nodes } = descriptionOf(proposal);
     if (!levels.includes(level)) return addingLevel(level, valueFor)(proposal);
     const values = new Map(machinesOf(nodes).map((machine) => [machine[0].machineName, valueFor(machine)]));
     return labelling(level, (address) => values.get(address))(proposal);
@@ -72,10 +73,10 @@ export function withSiteLevels(layout: NamedLayout, far: string | undefined): St
   const withLevel =
     (level: keyof SiteLevels, assuming: (key: string, levels: SiteLevels, far?: string) => Step): Step =>
     (proposal) => {
-      const cluster = described(proposal);
-      const levels = siteLevelsOf(cluster, layout);
-      const key = levels[level] ?? statedKey(cluster, level);
-      if (valueCount(cluster, key) === 0) return assuming(key, levels, far?.toLowerCase())(proposal);
+      const described = descriptionOf(proposal);
+      const levels = siteLevelsOf(described, layout);
+      const key = levels[level] ?? statedKey(described, level);
+      if (valueCount(described, key) === 0) return assuming(key, levels, far?.toLowerCase())(proposal);
       return levels[level] === undefined
         ? addingLevel(key, (machine) => valueOn(machine, key))(proposal)
         : changed(proposal, {});
@@ -91,10 +92,10 @@ export function withSiteLevels(layout: NamedLayout, far: string | undefined): St
 /** Returns the step that puts all machines into one zone. A zone cannot span regions, so each region gets its own. */
 function assumingZones(key: string, levels: SiteLevels, far?: string): Step {
   return (proposal) => {
-    const cluster = described(proposal);
+    const described = descriptionOf(proposal);
     const name = far === 'z1' ? 'z2' : 'z1';
-    const regionKey = levels.region ?? statedKey(cluster, 'region');
-    const hasRegions = valueCount(cluster, regionKey) > 1;
+    const regionKey = levels.region ?? statedKey(described, 'region');
+    const hasRegions = valueCount(described, regionKey) > 1;
     const caveat = message(hasRegions ? messages.zoneByRegion : messages.oneZone, {
       name,
       edit: `place all ${key}=z1,z2,z3`,
@@ -111,7 +112,7 @@ function assumingRegions(key: string, { zone: zoneKey = '' }: SiteLevels, far?: 
   return (proposal) => {
     const [nearName = '', farName = ''] = exampleRegions.filter((name) => name !== far);
     const isFar = (zone: string | undefined) => far !== undefined && zone?.toLowerCase() === far;
-    const farZone = described(proposal)
+    const farZone = descriptionOf(proposal)
       .nodes.map((node) => domainOf(node, zoneKey))
       .find(isFar);
     const note = farZone
@@ -127,16 +128,16 @@ function assumingRegions(key: string, { zone: zoneKey = '' }: SiteLevels, far?: 
 /** Returns the step that gives the far zone a region of its own, if the labels put all zones into one. */
 function separatingFarZone(layout: NamedLayout, far: string | undefined): Step {
   return (proposal) => {
-    const cluster = described(proposal);
-    const { region = '', zone = '' } = siteLevelsOf(cluster, layout);
+    const described = descriptionOf(proposal);
+    const { region = '', zone = '' } = siteLevelsOf(described, layout);
     const isFar = (machine: readonly Node[]) =>
       far !== undefined && valueOn(machine, zone)?.toLowerCase() === far.toLowerCase();
-    const farRegion = valueOn(machinesOf(cluster.nodes).filter(isFar).flat(), region)?.toLowerCase();
-    const near = storesOf(cluster).filter((store) => !isFar([store]));
+    const farRegion = valueOn(machinesOf(described.nodes).filter(isFar).flat(), region)?.toLowerCase();
+    const near = storesOf(described).filter((store) => !isFar([store]));
     if (
       !far ||
       !farRegion ||
-      valueCount(cluster, region) > 1 ||
+      valueCount(described, region) > 1 ||
       valueOn(near, region)?.toLowerCase() !== farRegion
     )
       return changed(proposal, {});

@@ -8,7 +8,7 @@ import type { Proposal } from '../../../workspace/proposal/proposal';
 import { exampleRegions, type NamedLayout } from '../../new/named-layouts';
 import { leaderPlacesOf } from '../leader-rules';
 import { type Location, locationOf, newDomainName, nodesIn, storesOf } from '../locations';
-import { described } from '../steps';
+import { descriptionOf } from '../steps';
 
 export interface LayoutSite {
   readonly place: Location;
@@ -33,7 +33,7 @@ const isSame = (a: string | undefined, b: string | undefined) => a?.toLowerCase(
 /** Returns the zones in which some machine is known to be. Those that a layout should keep come first. */
 export function zonesOf(proposal: Proposal, { region = '', zone = '' }: SiteLevels): Zone[] {
   const { leader, far } = leaderPlacesOf(proposal);
-  const located = described(proposal).nodes.filter((node) => domainOf(node, zone) !== undefined);
+  const located = descriptionOf(proposal).nodes.filter((node) => domainOf(node, zone) !== undefined);
   const stores = storesOf({ nodes: located });
   const withStores = new Set(stores.map((store) => domainOf(store, zone)?.toLowerCase()));
   const others = located.filter((node) => !withStores.has(domainOf(node, zone)?.toLowerCase()));
@@ -77,7 +77,7 @@ export function sitesOf(
   const regions = regionsInOrder(zones.filter((zone) => !isInFarCity(zone)));
   const takenNames = far === undefined ? [] : [far];
   const newZoneName = () => {
-    const name = newDomainName(described(proposal), zoneKey, takenNames);
+    const name = newDomainName(descriptionOf(proposal), zoneKey, takenNames);
     takenNames.push(name);
     return name;
   };

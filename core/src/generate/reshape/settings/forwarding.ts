@@ -19,7 +19,7 @@ import { findAll, findPath } from '../../../input/formats/keys';
 import { editNote } from '../../../workspace/proposal/note';
 import type { Proposal } from '../../../workspace/proposal/proposal';
 import { withCaveat } from '../caveats';
-import { changed, described, unusualStyle } from '../steps';
+import { changed, descriptionOf, unusualStyle } from '../steps';
 
 const messages = {
   tooOld: tr('TiDB has enable-forwarding only since {since}, and this cluster runs {version}.'),
@@ -55,7 +55,7 @@ function turnedOn(proposal: Proposal, role: Forwarder): Result<Proposal> {
   const { cluster } = proposal;
   const count = cluster.instances.filter((instance) => instance.role === role).length;
   const isOn = (one: Proposal) => {
-    const { requests } = described(one);
+    const { requests } = descriptionOf(one);
     return (role === 'tidb' ? requests.forwarding : requests.forwardingStores()).size === count;
   };
   const notes = role === 'tidb' ? [editNote('danger', messages.risk)] : [];

@@ -6,7 +6,7 @@ import { fittingIsolation } from '../../../edits/lower-isolation';
 import { setReplication } from '../../../edits/set-replication';
 import type { Proposal } from '../../../workspace/proposal/proposal';
 import { hasOwnRules } from '../leader-rules';
-import { changed, described, unusualStyle } from '../steps';
+import { changed, descriptionOf, unusualStyle } from '../steps';
 
 const messages = {
   setByRules: tr(
@@ -19,7 +19,7 @@ const messages = {
 export function isolation(proposal: Proposal, level: string): Result<Proposal> {
   const { cluster } = proposal;
   const { maxReplicas, isolationLevel } = cluster.replication;
-  const today = described(proposal);
+  const today = descriptionOf(proposal);
   if (hasOwnRules(proposal)) return { ok: false, problem: message(messages.setByRules) };
   if (!today.levels.includes(level)) return refused(messages.noLabel, { level });
   if (fittingIsolation(today, level, maxReplicas.value) !== level)

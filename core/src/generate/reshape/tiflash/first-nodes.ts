@@ -16,7 +16,7 @@ import { add } from '../add';
 import { hardwareText } from '../new-hardware';
 import { pairsOf } from '../operands';
 import { set } from '../set';
-import { changed, described, inTurn, type Step } from '../steps';
+import { changed, descriptionOf, inTurn, type Step } from '../steps';
 
 export interface TiflashEdit {
   readonly kind: 'tiflash';
@@ -77,11 +77,11 @@ export function firstTiflash(proposal: Proposal, edit: TiflashEdit): Result<Prop
   for (const shape of shapes) {
     const pair = adding(tiflashReplicas, shape)(start.result);
     if (!pair.ok) return pair;
-    const cluster = described(pair.result);
-    const outlook = { month: plannedMonths(cluster), end: 'mid' } as const;
-    if (!lacksNodesForLoad(placedFleetOf(cluster), cluster.demand, outlook, ['tiflash'])) return pair;
+    const described = descriptionOf(pair.result);
+    const outlook = { month: plannedMonths(described), end: 'mid' } as const;
+    if (!lacksNodesForLoad(placedFleetOf(described), described.demand, outlook, ['tiflash'])) return pair;
     if (shape !== shapes.at(-1)) continue;
-    const needed = ordersOf(cluster).find(({ component }) => component === 'tiflash')?.count.mid ?? 0;
+    const needed = ordersOf(described).find(({ component }) => component === 'tiflash')?.count.mid ?? 0;
     return needed > tiflashReplicas ? adding(needed, shape)(start.result) : pair;
   }
   return start;
@@ -96,7 +96,11 @@ function withData(proposal: Proposal, edit: TiflashEdit): Result<Proposal> {
   const questions = tiflashQuestions(proposal);
   if (questions.includes('tables')) return refused(messages.listed, { name: tables[0]?.name?.value ?? '#1' });
   if (questions.includes('total')) return refused(messages.noTotal);
-  const entries = amountEntries(described(proposal).demand.subject, edit.data ?? '', `${tiflashReplicas}`);
+  const entries = amountEntries(
+    descriptionOf(proposal).demand.subject,
+    edit.data ?? '',
+    `${tiflashReplicas}`,
+  );
   return entries.ok ? changed(proposal, { entries: entries.result }) : entries;
 }
 

@@ -23,12 +23,15 @@ const messages = {
 const notableShare = 0.02;
 
 /** Returns the settings of most stores that enlarge a part of a disk of `sizeBytes`, which is 0 if unknown. */
-export function enlargingSettingsOf(cluster: Description, sizeBytes: number): Unrendered<EnlargingSetting>[] {
-  const { subject } = cluster.demand;
+export function enlargingSettingsOf(
+  described: Description,
+  sizeBytes: number,
+): Unrendered<EnlargingSetting>[] {
+  const { subject } = described.demand;
   const { stated } = typicalStoreSettings(subject.cluster);
   const { purgeBytes } = engineOf(subject);
   const reserveBytes = reserveSettingOf(subject.cluster);
-  const figure = (name: string) => physicalSheetOf(cluster.demand).value(name)?.mid ?? 0;
+  const figure = (name: string) => physicalSheetOf(described.demand).value(name)?.mid ?? 0;
   const named = (part: EnlargingSetting['part'], key: string | false | undefined, sentence: Message) =>
     key ? [{ part, key, sentence: message(sentence.template, { key, ...sentence.args }) }] : [];
   const ifStated = (key: string) => sizeBytes > 0 && stated(key) !== undefined && key;

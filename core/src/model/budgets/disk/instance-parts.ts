@@ -30,16 +30,16 @@ const noRoom: Room = { held: 0, repair: 0 };
  * empty if the instance's need for space is unknown.
  */
 export function diskPartsReader(
-  cluster: Description,
+  described: Description,
   month: number,
 ): (instance: Instance) => readonly DiskPart[] {
-  const { demand } = cluster;
-  const rooms = once(() => roomsOf(placedFleetOf(cluster), demand, month));
-  const nonStorePartsOf = nonRegionPartsReader(cluster.demand, month);
+  const { demand } = described;
+  const rooms = once(() => roomsOf(placedFleetOf(described), demand, month));
+  const nonStorePartsOf = nonRegionPartsReader(described.demand, month);
   const storePartsCache = new Map<string, DiskPart[]>();
   const roomOf = (id: string, component: 'tikv' | 'tiflash'): Room => {
     const room = rooms().get(id) ?? noRoom;
-    const disk = storeDisks(cluster).get(id);
+    const disk = storeDisks(described).get(id);
     // The bytes that all stores of the component use together. `isCounted` means that they come from a dump of PD.
     const usedBytes = demand.subject.measured[component === 'tikv' ? 'usedBytes' : 'tiflashBytes'];
     const work = diskWorkOf(demand, component);
@@ -60,9 +60,9 @@ export function diskPartsReader(
     const { held, repair } = roomOf(instance.id, component);
     const room = { held, repair: hasWorkload(demand.subject) ? repair : 0 };
     const namesPlaceholder =
-      demand.subject.profile !== 'textbook' && storedSizeOf(cluster).includesPlaceholder;
+      demand.subject.profile !== 'textbook' && storedSizeOf(described).includesPlaceholder;
     const placeholderBytes = namesPlaceholder
-      ? (storeDisks(cluster).get(instance.id)?.placeholderBytes ?? 0)
+      ? (storeDisks(described).get(instance.id)?.placeholderBytes ?? 0)
       : 0;
     return cached(storePartsCache, `${component} ${held} ${repair} ${placeholderBytes}`, () =>
       storeParts(demand, month, component, room).flatMap((part) =>

@@ -47,9 +47,9 @@ export interface ShownDisk extends WholeDisk {
 }
 
 /** Returns the whole disk of a store, also if several stores share it. Undefined if its size or its parts are unknown. */
-export function diskOfStore(cluster: Description, address: string): WholeDisk | undefined {
-  const disk = storeDisks(cluster).get(address);
-  const partsByStore = disk?.sharedBy.map(({ id }) => usedPartsOf(cluster, id)) ?? [];
+export function diskOfStore(described: Description, address: string): WholeDisk | undefined {
+  const disk = storeDisks(described).get(address);
+  const partsByStore = disk?.sharedBy.map(({ id }) => usedPartsOf(described, id)) ?? [];
   if (!disk?.sizeBytes || partsByStore.some(({ length }) => length === 0)) return undefined;
   const sizeBytes = disk.sizeBytes * partsByStore.length;
   const parts = [...groupBy(partsByStore.flat(), ({ name }) => name)].map(([name, same]) => ({
@@ -69,11 +69,11 @@ export function diskOfStore(cluster: Description, address: string): WholeDisk | 
  * Returns the disk of `address`, or else the fullest disk of the TiKV in service. PD evens out the free space, so a disk
  * with large other files may be no fuller than the rest. Such a disk is preferred among the fullest.
  */
-export function shownDiskOf(cluster: Description, address?: string): ShownDisk | undefined {
-  const absent = outOfService(cluster);
-  const disks = cluster.stores
+export function shownDiskOf(described: Description, address?: string): ShownDisk | undefined {
+  const absent = outOfService(described);
+  const disks = described.stores
     .filter(({ node }) => node.role === 'tikv' && (address ? node.id === address : !absent.includes(node)))
-    .flatMap(({ node }) => diskOfStore(cluster, node.id) ?? [])
+    .flatMap(({ node }) => diskOfStore(described, node.id) ?? [])
     .sort((a, b) => b.fill - a.fill);
   const [fullest] = disks;
   if (fullest === undefined) return undefined;

@@ -52,16 +52,16 @@ const titles = {
 const budgetsCache = remembered((_: Description) => new Map<number, readonly SpaceBudget[]>());
 
 /** Returns the space budgets in `month`: the disks in file order, then the bucket. */
-export function spaceBudgetsOf(cluster: Description, month: number): readonly SpaceBudget[] {
-  return cached(budgetsCache(cluster), month, () => {
-    const partsOf = diskPartsReader(cluster, month);
+export function spaceBudgetsOf(described: Description, month: number): readonly SpaceBudget[] {
+  return cached(budgetsCache(described), month, () => {
+    const partsOf = diskPartsReader(described, month);
     // Most disks have a single instance, and in a large cluster many of these disks are alike. So the budget is
     // computed once for each combination of parts and disk size.
     const singleInstanceCache = new Map<readonly DiskPart[], Map<string, SpaceBudget[]>>();
     const budgetOf = (disk: Disk) => {
       const computeBudget = () =>
-        diskBudget(cluster, disk, partsOf).map((budget) => withGuessedBytes(cluster, budget, month));
-      if (disk.instances.length > 1 || storeDisks(cluster).get(disk.instances[0].id)?.isOtherMeasured)
+        diskBudget(described, disk, partsOf).map((budget) => withGuessedBytes(described, budget, month));
+      if (disk.instances.length > 1 || storeDisks(described).get(disk.instances[0].id)?.isOtherMeasured)
         return computeBudget();
       const bySize = cached(
         singleInstanceCache,
@@ -71,25 +71,25 @@ export function spaceBudgetsOf(cluster: Description, month: number): readonly Sp
       const size = `${disk.totalBytes} ${disk.instances[0].resources.diskBytes?.origin}`;
       return cached(bySize, size, computeBudget).map((budget) => copyFor(budget, disk));
     };
-    return [...usedDisks(cluster).flatMap(budgetOf), ...bucketBudgets(cluster, month)];
+    return [...usedDisks(described).flatMap(budgetOf), ...bucketBudgets(described, month)];
   });
 }
 
 /** Marks the bytes of a store's disk that are a guess, and adds the fill that the plan states without them. */
-function withGuessedBytes(cluster: Description, budget: SpaceBudget, month: number): SpaceBudget {
+function withGuessedBytes(described: Description, budget: SpaceBudget, month: number): SpaceBudget {
   const storeIds = budget.instances.filter(holdsRegions).map(({ id }) => id);
   const guessed = budget.parts.filter(({ of }) => of !== undefined && !storeIds.includes(of));
-  if (storeIds.length === 0 || guessed.length === 0 || !guessedLoadsOf(cluster).includes('other-files'))
+  if (storeIds.length === 0 || guessed.length === 0 || !guessedLoadsOf(described).includes('other-files'))
     return budget;
-  const statedFill = month === 0 ? fillWithoutGuess(cluster, storeIds[0]) : undefined;
+  const statedFill = month === 0 ? fillWithoutGuess(described, storeIds[0]) : undefined;
   return { ...budget, guessedBytes: bytesIn(guessed, 'mid'), ...(statedFill && { statedFill }) };
 }
 
 /** Returns only the budgets of the disks without a store. They need no placement, so they are cheap enough for a keystroke. */
-export function storelessBudgetsOf(cluster: Description, month: number): SpaceBudget[] {
-  const partsOf = nonRegionPartsReader(cluster.demand, month);
-  return usedDisks(cluster).flatMap((disk) =>
-    disk.instances.some(holdsRegions) ? [] : diskBudget(cluster, disk, partsOf),
+export function storelessBudgetsOf(described: Description, month: number): SpaceBudget[] {
+  const partsOf = nonRegionPartsReader(described.demand, month);
+  return usedDisks(described).flatMap((disk) =>
+    disk.instances.some(holdsRegions) ? [] : diskBudget(described, disk, partsOf),
   );
 }
 
@@ -104,22 +104,22 @@ function copyFor(original: SpaceBudget, { instances }: Disk): SpaceBudget {
  * Returns the smallest disk size, in bytes, that is enough for every node of the role in `month`. Only for roles that
  * hold no Regions.
  */
-export function leastDiskOf(cluster: Description, role: Role, month: number): number {
-  const partsOf = diskPartsReader(cluster, month);
-  const instances = cluster.demand.subject.cluster.instances.filter((instance) => instance.role === role);
+export function leastDiskOf(described: Description, role: Role, month: number): number {
+  const partsOf = diskPartsReader(described, month);
+  const instances = described.demand.subject.cluster.instances.filter((instance) => instance.role === role);
   return Math.max(0, ...instances.map((instance) => bytesIn(partsOf(instance), 'mid')));
 }
 
 /** Returns the budget of a disk as a list of one. The list is empty if the `textbook` profile has nothing to count on it. */
 function diskBudget(
-  cluster: Description,
+  described: Description,
   { instances, totalBytes }: Disk,
   partsOf: (instance: Instance) => readonly DiskPart[],
 ): SpaceBudget[] {
-  const { sheet, subject } = cluster.demand;
+  const { sheet, subject } = described.demand;
   const isTextbook = subject.profile === 'textbook';
   const measuredDisks = instances
-    .flatMap(({ id }) => storeDisks(cluster).get(id) ?? [])
+    .flatMap(({ id }) => storeDisks(described).get(id) ?? [])
     .filter(({ isOtherMeasured }) => isOtherMeasured);
   // A dump measures how much of the disk is used by anything other than the stores. If there is such a measurement, it
   // replaces the estimates for colocated instances.
@@ -144,7 +144,7 @@ function diskBudget(
   const hasReserve = isNeedKnown && stores.length > 0 && (totalBytes !== undefined || usableShare > 0);
   const heldBytes = bytesIn(allParts, 'mid');
   const leastBytes =
-    hasTikv && !isTextbook ? leastTikvDisk(cluster.demand, heldBytes) : heldBytes / usableShare;
+    hasTikv && !isTextbook ? leastTikvDisk(described.demand, heldBytes) : heldBytes / usableShare;
   // The reserve of a small disk is more than its share.
   const isSmall = totalBytes === undefined && leastBytes > heldBytes / usableShare + 1;
   const reserve = () =>

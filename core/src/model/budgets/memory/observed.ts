@@ -109,11 +109,11 @@ const riskShare = 0.5;
  * Returns one comparison for each role with an observed memory in the plan. If a role has several processes, the
  * expected range comes from the process with the highest need today.
  */
-export const observedMemory = remembered((cluster: Description): readonly ObservedMemory[] =>
+export const observedMemory = remembered((described: Description): readonly ObservedMemory[] =>
   memoryRoles.flatMap((role) => {
-    const observed = cluster.demand.subject.plan?.observed[`${role}Memory`];
+    const observed = described.demand.subject.plan?.observed[`${role}Memory`];
     if (observed === undefined) return [];
-    const processes = estimatedProcessesOf(cluster, role);
+    const processes = estimatedProcessesOf(described, role);
     const [needs] = processes.map((budget) => budget.needs).sort((a, b) => b.bytes - a.bytes);
     if (needs === undefined) return [];
     const memorySizes = processes.map(({ instance }) => instance.resources.memoryBytes?.value);
@@ -137,7 +137,7 @@ export const observedMemory = remembered((cluster: Description): readonly Observ
       ? Math.max(...memorySizes)
       : undefined;
     // An import does not see the settings of TiKV, so its caches may have any size.
-    const files = cluster.demand.subject.cluster;
+    const files = described.demand.subject.cluster;
     const isUnseen = role === 'tikv' && files.shown !== undefined && sharedConfig(files, role) === undefined;
     const advice = isUnseen ? undefined : settingToLower(role, needs, observedBytes);
     const room =

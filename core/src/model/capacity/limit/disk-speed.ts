@@ -21,8 +21,8 @@ export interface SpeedNeed {
 }
 
 /** Returns the need for each disk speed that no file gives. Empty if the plan gives both speeds, or gives no load. */
-export function speedNeedsOf(cluster: Description, month: number): SpeedNeed[] {
-  const { demand } = cluster;
+export function speedNeedsOf(described: Description, month: number): SpeedNeed[] {
+  const { demand } = described;
   const {
     shapes,
     cluster: { instances },
@@ -39,7 +39,7 @@ export function speedNeedsOf(cluster: Description, month: number): SpeedNeed[] {
   if (worksOnOrdinarySsd.length === 0) return [];
   // Keep the disk space, because the placement of the copies depends on how full the disks are.
   const works = [...worksOnOrdinarySsd, ...demand.works.filter(({ resource }) => resource === 'disk-space')];
-  const usages = judgedUsages(placedFleetOf(cluster), { ...demand, works }, { month, end: 'mid' });
+  const usages = judgedUsages(placedFleetOf(described), { ...demand, works }, { month, end: 'mid' });
   return worksOnOrdinarySsd.flatMap(({ resource, typicalCapacity: ordinarySpeed = 0, limit }) => {
     const utilisations = usages.filter((one) => one.resource === resource).map(({ use }) => use);
     // The first entry is for the case that all nodes are up.

@@ -27,17 +27,17 @@ export function onlyAddsRoom(earlier: Description, later: Description): boolean 
 }
 
 /** Returns the fill of TiKV's fullest disk as a share of PD's limit, or NaN if it is unknown. */
-function fillOf(cluster: Description): number {
-  const disks = usagesWithAllNodes(cluster).find(
+function fillOf(described: Description): number {
+  const disks = usagesWithAllNodes(described).find(
     ({ component, resource }) => component === 'tikv' && resource === 'disk-space',
   );
-  return (disks?.use ?? Number.NaN) / diskLimitsOf(cluster).lowSpace;
+  return (disks?.use ?? Number.NaN) / diskLimitsOf(described).lowSpace;
 }
 
-function layoutOf(cluster: Description): string {
+function layoutOf(described: Description): string {
   return JSON.stringify([
-    cluster.nodes.map(({ id, domains }) => `${id} ${[...domains].sort()}`).sort(),
-    copyRulesOf(cluster).map(
+    described.nodes.map(({ id, domains }) => `${id} ${[...domains].sort()}`).sort(),
+    copyRulesOf(described).map(
       ({ count, labelConstraints, locationLabels, isolationLevel, leaderPriority }) => [
         count,
         labelConstraints,

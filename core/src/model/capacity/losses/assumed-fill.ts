@@ -24,12 +24,12 @@ const minFill = 0.01;
  * Returns the used fraction of TiKV's disks, for a cluster with an unknown amount of data. It is the typical fill, or
  * less if the repair of a machine or a zone would then bring a disk to its limit.
  */
-export const assumedFillOf = remembered((cluster: Description): number => {
-  if (cluster.data.assumedFill !== undefined) return cluster.data.assumedFill;
+export const assumedFillOf = remembered((described: Description): number => {
+  if (described.data.assumedFill !== undefined) return described.data.assumedFill;
   // A share of disks of unknown size gives no amount, but it does give the fill.
   const fill =
-    statedFillOf(cluster.demand.subject)?.share.mid ??
-    Math.min(typicalFill.mid, shareOfLimit * inPlaceLimit(cluster));
+    statedFillOf(described.demand.subject)?.share.mid ??
+    Math.min(typicalFill.mid, shareOfLimit * inPlaceLimit(described));
   // The fill is rounded as it is printed, so that a user can state the very same value.
   return Math.max(minFill, Math.min(1, Number(fill.toFixed(3))));
 });
@@ -38,18 +38,18 @@ export const assumedFillOf = remembered((cluster: Description): number => {
  * Returns the cluster with the data of its assumed fill, or unchanged if the amount is known. Whatever moves or counts
  * Regions starts here. `describeCluster` leaves this out, because it runs at each keystroke.
  */
-export const withAssumedData = remembered((cluster: Description): Description => {
-  const { data, demand, view } = cluster;
-  if (!data.isAssumed || data.assumedFill !== undefined) return cluster;
-  const assumedFill = assumedFillOf(cluster);
+export const withAssumedData = remembered((described: Description): Description => {
+  const { data, demand, view } = described;
+  if (!data.isAssumed || data.assumedFill !== undefined) return described;
+  const assumedFill = assumedFillOf(described);
   const splitBytes = view.config.regionLimits.splitSizeMib * 1024 ** 2;
-  return { ...cluster, data: { ...data, ...dataAtFill(demand, assumedFill, splitBytes), assumedFill } };
+  return { ...described, data: { ...data, ...dataAtFill(demand, assumedFill, splitBytes), assumedFill } };
 });
 
 /** Returns the highest mean fill at which no disk passes its limit in the repair of a machine, a rack or a zone. */
-const inPlaceLimit = remembered((cluster: Description): number => {
-  const { demand, colocated } = cluster;
-  const fleet = coarsenedFleet(fleetFor(cluster, { unit: 'machine', keys: zoneKeysOf(cluster) }));
+const inPlaceLimit = remembered((described: Description): number => {
+  const { demand, colocated } = described;
+  const fleet = coarsenedFleet(fleetFor(described, { unit: 'machine', keys: zoneKeysOf(described) }));
   const usableShare = physicalSheetOf(demand).value('usable_share')?.mid ?? 1;
   let mostBytes = Number.POSITIVE_INFINITY;
   const repaired = repairableData(fleet.rules) === 'none' ? [] : singleFailures(fleet);

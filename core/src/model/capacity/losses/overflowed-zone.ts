@@ -36,23 +36,23 @@ const leastShare = 0.02;
  * Returns the zone whose disks are full, if other zones have more replicas than there are Regions. The counts prove that
  * only where each zone should have exactly one replica.
  */
-export const overflowedZoneOf = remembered((cluster: Description): OverflowedZone | undefined => {
-  const level = cluster.dumps.includes('store') ? zoneLevelOf(cluster) : undefined;
+export const overflowedZoneOf = remembered((described: Description): OverflowedZone | undefined => {
+  const level = described.dumps.includes('store') ? zoneLevelOf(described) : undefined;
   if (level === undefined) return undefined;
-  const stores = cluster.stores.filter(({ node, state }) => node.role === 'tikv' && state !== 'Tombstone');
+  const stores = described.stores.filter(({ node, state }) => node.role === 'tikv' && state !== 'Tombstone');
   const zones = [...groupBy(stores, ({ node }) => domainOf(node, level))];
-  if (onlyRuleOf(copyRulesOf(cluster))?.count !== zones.length) return undefined;
+  if (onlyRuleOf(copyRulesOf(described))?.count !== zones.length) return undefined;
   const heldBy = (some: typeof stores) =>
-    sum(some.map(({ store }) => store.regionCount)) / cluster.data.regions;
+    sum(some.map(({ store }) => store.regionCount)) / described.data.regions;
   const share = sum(zones.map(([, some]) => Math.max(0, heldBy(some) - 1)));
-  const fullFrom = diskLimitsOf(cluster).lowSpace - imbalance;
+  const fullFrom = diskLimitsOf(described).lowSpace - imbalance;
   const [zone, members = []] =
     zones.find(([, some]) => {
       const up = some.filter(({ state }) => state === 'Up');
       return (
         heldBy(some) < 1 - leastShare &&
         up.length > 0 &&
-        up.every(({ store }) => takesNoReplicas(cluster, store, fullFrom))
+        up.every(({ store }) => takesNoReplicas(described, store, fullFrom))
       );
     }) ?? [];
   if (zone === undefined || share < leastShare) return undefined;

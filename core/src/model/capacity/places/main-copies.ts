@@ -16,13 +16,13 @@ export interface MainCopies {
  * Returns what the rules give each store, by node id. It is empty if PD ignores the label `level`, because a mean over
  * such a domain says nothing about a single Region.
  */
-export function mainCopiesOf(cluster: Description, level: string): ReadonlyMap<string, MainCopies> {
-  const { groups, rules } = fleetOf(cluster);
+export function mainCopiesOf(described: Description, level: string): ReadonlyMap<string, MainCopies> {
+  const { groups, rules } = fleetOf(described);
   const main = rules.filter(({ component, dataClass }) => component === 'tikv' && dataClass === 0);
   const isLevel = (key: string) => key.toLowerCase() === level.toLowerCase();
   const isHeeded =
     main.every((rule) => rule.locationLabels.some(isLevel) || rule.labelConstraints.length > 0) &&
-    cluster.stores.every(
+    described.stores.every(
       ({ node, store }) => node.role !== 'tikv' || store.labels.some(({ key }) => isLevel(key)),
     );
   if (main.length === 0 || !isHeeded) return new Map();
@@ -30,8 +30,8 @@ export function mainCopiesOf(cluster: Description, level: string): ReadonlyMap<s
   const holdings = spreadCopies(stores, rules, { byDisk: true, isCrowded: false });
   const leaders = spreadLeaders(stores, holdings, main);
   const refusing = new Set(
-    cluster.stores.flatMap(({ node, store }) =>
-      store.pauseLeaderIn || rejectsLeader(cluster.view, store) ? node.id : [],
+    described.stores.flatMap(({ node, store }) =>
+      store.pauseLeaderIn || rejectsLeader(described.view, store) ? node.id : [],
     ),
   );
   return new Map(

@@ -57,13 +57,14 @@ function silentZones(
  * does not replace them all.
  */
 export function storeFailoverOf(
-  cluster: Description,
+  described: Description,
   domains: Domains,
   lostStores: number,
 ): 'may-start' | 'pending' | undefined {
-  if (lostStores === 0 || lostStores > cluster.failoverPods) return undefined;
-  const outage = outageOf(cluster, domains);
-  const sets = cluster.demand.subject.cluster.kubernetes?.podSets.filter(({ role }) => role === 'tikv') ?? [];
+  if (lostStores === 0 || lostStores > described.failoverPods) return undefined;
+  const outage = outageOf(described, domains);
+  const sets =
+    described.demand.subject.cluster.kubernetes?.podSets.filter(({ role }) => role === 'tikv') ?? [];
   const hit = sets.flatMap((set) => outage?.of(set) ?? []).filter(({ lost }) => lost > 0);
   return hit.length > 0 && hit.every(({ room }) => room(1) === 0) ? 'pending' : 'may-start';
 }

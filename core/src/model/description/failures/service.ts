@@ -75,11 +75,11 @@ function countsOf(kind: keyof Members, byRole: NodesByRole, failed: readonly Fai
 }
 
 /** Returns which services remain without these domains. It assumes that every Region keeps its quorum. */
-export function serviceWithout(cluster: Description, domains: readonly FailedDomain[]): Service {
-  const byRole = nodesByRole(cluster.nodes);
+export function serviceWithout(described: Description, domains: readonly FailedDomain[]): Service {
+  const byRole = nodesByRole(described.nodes);
   const failed = domains.map((domain) => ({
     ...membersAmong(byRole, domain.nodes),
     possibleMembers: membersAmong(byRole, domain.possibleNodes),
   }));
-  return serviceAfter(cluster, failed, true);
+  return serviceAfter(described, failed, true);
 }

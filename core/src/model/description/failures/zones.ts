@@ -16,8 +16,8 @@ export const zoneLevelOf = remembered(
 );
 
 /** Returns the names of the zones of the TiKV stores among `nodes`, each once. */
-export function zonesOf(cluster: Description, nodes: readonly Node[]): string[] {
-  const level = zoneLevelOf(cluster);
+export function zonesOf(described: Description, nodes: readonly Node[]): string[] {
+  const level = zoneLevelOf(described);
   const stores = nodes.filter(({ role }) => role === 'tikv');
   return level === undefined
     ? []

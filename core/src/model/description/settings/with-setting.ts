@@ -55,12 +55,12 @@ const replicationParsers = new Map<string, (text: string) => Partial<Replication
  * Returns the cluster with a changed setting, or refuses the change as PD would. `key` is a dotted path, or only its
  * last part, as pd-ctl accepts it.
  */
-export function withSetting(cluster: Description, key: string, text: string): Result<Description> {
-  const { view, version } = cluster;
+export function withSetting(described: Description, key: string, text: string): Result<Description> {
+  const { view, version } = described;
   const badValue = refused(messages.value, { key, text });
   const withChanges = (changes: Partial<Description>): Result<Description> => ({
     ok: true,
-    result: { ...cluster, ...changes },
+    result: { ...described, ...changes },
   });
   if (storeLimitKey.test(key))
     return Number(text) > 0 ? withChanges({ storeLimits: () => Number(text) }) : badValue;
@@ -81,23 +81,23 @@ export function withSetting(cluster: Description, key: string, text: string): Re
   if (
     path === 'replication.enable-placement-rules' &&
     booleanOf(text) === true &&
-    cluster.rules === undefined
+    described.rules === undefined
   ) {
     // When placement rules are switched on, PD creates its default rule from the replication settings.
     const defaultSet = ruleSet(defaultRules(view.config.replication, false), []);
     if (defaultSet.ok)
-      return withReplication({ ...cluster, rules: defaultSet.value }, { enablePlacementRules: true }, key);
+      return withReplication({ ...described, rules: defaultSet.value }, { enablePlacementRules: true }, key);
   }
   const parseReplication = replicationParsers.get(path);
   if (parseReplication !== undefined) {
     const changes = parseReplication(text);
-    return changes === undefined ? badValue : withReplication(cluster, changes, key);
+    return changes === undefined ? badValue : withReplication(described, changes, key);
   }
   // Each entry of `scheduleRows` has the form `field: [name in PD, parser]`.
   const scheduleSetting = Object.entries(scheduleRows).find(([, [name]]) => path === `schedule.${name}`);
   const isCounted = scheduleSetting !== undefined && effectOf('pd', path).counted.length > 0;
   const assumptions = [
-    ...cluster.assumptions,
+    ...described.assumptions,
     ...(isCounted ? [] : [message(messages.notModelled, { key })]),
   ];
   if (scheduleSetting === undefined) return withChanges({ assumptions });
@@ -122,11 +122,11 @@ function unknownSetting(key: string, version: string): Result<never> {
 }
 
 function withReplication(
-  cluster: Description,
+  described: Description,
   changes: Partial<ReplicationConfig>,
   key: string,
 ): Result<Description> {
-  const { view, rules } = cluster;
+  const { view, rules } = described;
   const replication = { ...view.config.replication, ...changes };
   const change = changeReplication(rules?.rules ?? [], view.config.replication, replication);
   if (!change.ok)
@@ -137,6 +137,6 @@ function withReplication(
   const newView = { ...view, config, rules: newRules === undefined ? view.rules : ruleView(newRules.list) };
   return {
     ok: true,
-    result: { ...cluster, view: newView, rules: newRules, levels: replication.locationLabels },
+    result: { ...described, view: newView, rules: newRules, levels: replication.locationLabels },
   };
 }

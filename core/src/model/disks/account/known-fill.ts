@@ -21,9 +21,9 @@ export function fillOf(
 }
 
 /** Returns true if the files give both the amount of data and the sizes of TiKV's disks. */
-export function knowsFill({ cluster }: { readonly cluster: Description }): boolean {
+export function knowsFill({ described }: { readonly described: Description }): boolean {
   return (
-    !cluster.data.isAssumed &&
-    cluster.stores.every(({ node, store }) => node.role !== 'tikv' || store.capacityBytes > 0)
+    !described.data.isAssumed &&
+    described.stores.every(({ node, store }) => node.role !== 'tikv' || store.capacityBytes > 0)
   );
 }

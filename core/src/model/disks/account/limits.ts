@@ -67,18 +67,18 @@ export function diskStateAt({ lowSpace, refusing }: DiskLimits, fill: number): D
 
 /** Returns true if a TiKV with this space refuses writes. A disk of unknown size, which is 0, never does. */
 export function refusesWritesWith(
-  cluster: Description,
+  described: Description,
   { capacityBytes, availableBytes }: { readonly capacityBytes: number; readonly availableBytes: number },
 ): boolean {
-  const limits = diskLimitsOf(cluster, capacityBytes);
+  const limits = diskLimitsOf(described, capacityBytes);
   return capacityBytes > 0 && diskStateAt(limits, 1 - availableBytes / capacityBytes) === 'refusing';
 }
 
 /** Returns true if PD's own filter keeps replicas off this store, which may be one of a simulation. `lowSpace` replaces PD's limit. */
 export function takesNoReplicas(
-  cluster: Description,
+  described: Description,
   store: Parameters<typeof isLowSpace>[0],
-  lowSpace = diskLimitsOf(cluster).lowSpace,
+  lowSpace = diskLimitsOf(described).lowSpace,
 ): boolean {
   return isLowSpace(store, lowSpace);
 }

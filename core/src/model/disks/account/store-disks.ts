@@ -83,19 +83,19 @@ export const storedSizeOf = remembered(({ data, demand }: Description): StoredSi
 const notableSurplus = 0.05;
 
 /** Returns the account of each store, by the id of its node. */
-export const storeDisks = remembered((cluster: Description): ReadonlyMap<string, StoreDisk> => {
-  const { stores, colocated, data } = cluster;
-  const hasDump = cluster.dumps.includes('store');
-  const { cluster: files } = cluster.demand.subject;
-  const stored = storedSizeOf(cluster);
+export const storeDisks = remembered((described: Description): ReadonlyMap<string, StoreDisk> => {
+  const { stores, colocated, data } = described;
+  const hasDump = described.dumps.includes('store');
+  const { cluster: files } = described.demand.subject;
+  const stored = storedSizeOf(described);
   const tikv = hasDump ? stores.filter(({ node }) => node.role === 'tikv') : [];
   const bytesPerMib =
     sum(tikv.map(({ store }) => store.usedBytes)) / sum(tikv.map(({ store }) => store.regionSizeMib));
-  const hasOnlyFill = data.isAssumed || statedFillOf(cluster.demand.subject) !== undefined;
+  const hasOnlyFill = data.isAssumed || statedFillOf(described.demand.subject) !== undefined;
   const disks = new Map<string, StoreDisk>();
-  for (const described of stores) {
-    const { node, store, hasPdId } = described;
-    const storesOnDisk = storesOnSameDisk(stores, described);
+  for (const describedStore of stores) {
+    const { node, store, hasPdId } = describedStore;
+    const storesOnDisk = storesOnSameDisk(stores, describedStore);
     const storesBytes = sum(storesOnDisk.map((other) => other.store.usedBytes));
     // `hasPdId` means that the dump lists this store.
     const isMeasured = hasDump && hasPdId && store.capacityBytes > 0;
@@ -136,12 +136,15 @@ export const storeDisks = remembered((cluster: Description): ReadonlyMap<string,
  * Lists the parts of a store's account that are not empty. They add up to `ownBytes` and `otherBytes`. A dump without
  * the used size does not tell them apart, and gives none.
  */
-export function usedPartsOf(cluster: Description, id: string): { name: BudgetPart['name']; bytes: number }[] {
-  const disk = storeDisks(cluster).get(id);
-  if (disk === undefined || (cluster.data.isAssumed && !disk.isMeasured)) return [];
-  if (cluster.stores.some(({ node, reported }) => node.id === id && reported && !reported.usedBytes))
+export function usedPartsOf(
+  described: Description,
+  id: string,
+): { name: BudgetPart['name']; bytes: number }[] {
+  const disk = storeDisks(described).get(id);
+  if (disk === undefined || (described.data.isAssumed && !disk.isMeasured)) return [];
+  if (described.stores.some(({ node, reported }) => node.id === id && reported && !reported.usedBytes))
     return [];
-  const countsPlaceholder = disk.isMeasured || storedSizeOf(cluster).includesPlaceholder;
+  const countsPlaceholder = disk.isMeasured || storedSizeOf(described).includesPlaceholder;
   const parts = [
     ['data', disk.dataBytes],
     ['old-versions', disk.oldVersionBytes],
@@ -159,9 +162,9 @@ export const measuredFillStep = 0.01;
  * Returns the other bytes that a dump has measured, by store id. They stay on their disks when copies move. Similar
  * disks get their mean, as they do in the fleet of the dump itself.
  */
-export function measuredOtherBytes(cluster: Description): ReadonlyMap<string, number> {
+export function measuredOtherBytes(described: Description): ReadonlyMap<string, number> {
   const similarDisks = groupBy(
-    [...storeDisks(cluster)].filter(([, disk]) => disk.isOtherMeasured),
+    [...storeDisks(described)].filter(([, disk]) => disk.isOtherMeasured),
     ([, { otherBytes, sizeBytes }]) =>
       `${sizeBytes.toPrecision(4)} ${Math.round(otherBytes / sizeBytes / measuredFillStep)}`,
   );

@@ -51,18 +51,18 @@ export function sampleSize(stores: number): number {
 const layoutCache = remembered((_: Description) => new Map<number, Layout>());
 
 /** Returns about `maxRegions` Regions, numbered from 1, with at least one of each class. Yields every few milliseconds. */
-export function* layingOut(cluster: Description, maxRegions: number): Generator<void, Layout> {
-  const count = Math.min(maxRegions, cluster.data.regions);
-  const layout = layoutCache(cluster).get(count) ?? (yield* newLayout(cluster, count));
-  layoutCache(cluster).set(count, layout);
+export function* layingOut(described: Description, maxRegions: number): Generator<void, Layout> {
+  const count = Math.min(maxRegions, described.data.regions);
+  const layout = layoutCache(described).get(count) ?? (yield* newLayout(described, count));
+  layoutCache(described).set(count, layout);
   return layout;
 }
 
 /** Rounding to whole Regions changes a class with at least this many by at most 4 %. */
 const minRoundedRegions = 25;
 
-function* newLayout(cluster: Description, count: number): Generator<void, Layout> {
-  const { regions, data } = cluster;
+function* newLayout(described: Description, count: number): Generator<void, Layout> {
+  const { regions, data } = described;
   const weight = data.regions / count;
   if (regions?.isWhole === true) {
     const picked: Region[] = [];
@@ -70,12 +70,12 @@ function* newLayout(cluster: Description, count: number): Generator<void, Layout
       const region = regions.at(Math.floor(((position + 0.5) * regions.count) / count));
       // Drop the TiFlash peers whose placement rules are not known. The simulated PD would remove them as orphans.
       if (region !== undefined)
-        picked.push({ ...withoutPeersOfUnknownRules(cluster, region), id: position + 1 });
+        picked.push({ ...withoutPeersOfUnknownRules(described, region), id: position + 1 });
     }
     return { regions: picked, weight, classes: new Uint8Array(picked.length), isDumped: true };
   }
   let cumulativeShare = 0;
-  const toSample = cluster.classes.map((dataClass): ClassToSample => {
+  const toSample = described.classes.map((dataClass): ClassToSample => {
     // Round the cumulative shares, so that the Regions of all classes add up to `count`.
     const regionsBefore = Math.round(cumulativeShare * count);
     cumulativeShare += dataClass.share;
@@ -83,18 +83,18 @@ function* newLayout(cluster: Description, count: number): Generator<void, Layout
     // Rounding would make a very small class far too large or too small, so its Regions get another size.
     const isSmall = weight > 1 && dataClass.share * count < minRoundedRegions;
     const share = isSmall ? Math.max(dataClass.share * count, 1 / weight) : classRegions;
-    return { rules: rulesInForce(cluster, dataClass), count: classRegions, share };
+    return { rules: rulesInForce(described, dataClass), count: classRegions, share };
   });
-  const samples = yield* samplingOf(cluster.view.config, emptyClusterOf(cluster), toSample);
+  const samples = yield* samplingOf(described.view.config, emptyClusterOf(described), toSample);
   const generated: Region[] = [];
   const classes: number[] = [];
   let peerId = 0;
-  for (const [classIndex, dataClass] of cluster.classes.entries()) {
+  for (const [classIndex, dataClass] of described.classes.entries()) {
     const placed = samples[classIndex];
     for (let row = 0; placed !== undefined && row < placed.rows.count; row++) {
       classes.push(classIndex);
-      const region = regionOf(cluster, dataClass, placed, row, generated.length + 1, () => ++peerId);
-      generated.push(withCountedCopies(cluster, region, (row + 0.5) / placed.rows.count));
+      const region = regionOf(described, dataClass, placed, row, generated.length + 1, () => ++peerId);
+      generated.push(withCountedCopies(described, region, (row + 0.5) / placed.rows.count));
     }
   }
   const sizes = toSample.map(({ share, count: regionCount }) => share / regionCount);
@@ -116,14 +116,14 @@ function withCountedCopies({ fewCopies }: Description, region: Region, position:
  * Returns all TiKV and TiFlash stores, emptied, and the amount of data to place on them. The TiKV figures are the same
  * as in the sample of `survive`, so that the disks are equally full there and in a simulation.
  */
-function emptyClusterOf(cluster: Description): EmptyStores {
-  const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
-  const [emptyTikv, emptyAll] = [emptyStores(cluster, tikv), emptyStores(cluster, cluster.stores)];
+function emptyClusterOf(described: Description): EmptyStores {
+  const tikv = described.stores.filter(({ node }) => node.role === 'tikv');
+  const [emptyTikv, emptyAll] = [emptyStores(described, tikv), emptyStores(described, described.stores)];
   const emptyTikvByStore = new Map(
-    tikv.map((described, position) => [described, emptyTikv.stores[position]]),
+    tikv.map((describedStore, position) => [describedStore, emptyTikv.stores[position]]),
   );
-  const stores = cluster.stores.flatMap((described, position) => {
-    const store = emptyTikvByStore.get(described) ?? emptyAll.stores[position];
+  const stores = described.stores.flatMap((describedStore, position) => {
+    const store = emptyTikvByStore.get(describedStore) ?? emptyAll.stores[position];
     return store === undefined ? [] : { ...store, id: position + 1 };
   });
   return { ...emptyTikv, stores, peers: emptyAll.peers };

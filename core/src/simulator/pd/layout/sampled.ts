@@ -37,10 +37,10 @@ export interface EmptyStores {
   readonly hasUniformRules: boolean;
 }
 
-/** Returns the inputs of a sample on the stores in `described`. */
-export function emptyStores(cluster: Description, described: readonly DescribedStore[]): EmptyStores {
-  const { data, dumps, classes } = cluster;
-  const pdStores = described.map(({ store }) => store);
+/** Returns the inputs of a sample on these stores. */
+export function emptyStores(described: Description, stores: readonly DescribedStore[]): EmptyStores {
+  const { data, dumps, classes } = described;
+  const pdStores = stores.map(({ store }) => store);
   // One disk of unknown size cannot be compared with the others, so all disks then count as equal.
   const knowsDisks = pdStores.every(({ capacityBytes }) => capacityBytes > 0);
   const usedBytes = knowsDisks && !data.isAssumed ? sum(pdStores, (store) => store.usedBytes) : 0;
@@ -48,7 +48,7 @@ export function emptyStores(cluster: Description, described: readonly DescribedS
   const hasRegionCounts = dumps.includes('store') && pdStores.some(({ regionCount }) => regionCount > 0);
   return {
     stores: pdStores.map((store, index) => emptied(store, index + 1, knowsDisks)),
-    dataBytes: () => usedBytes || capacityBytes * (knowsDisks ? assumedFillOf(cluster) : typicalFill.mid),
+    dataBytes: () => usedBytes || capacityBytes * (knowsDisks ? assumedFillOf(described) : typicalFill.mid),
     disks: !knowsDisks ? 'equal' : usedBytes > 0 ? 'known' : 'assumed',
     peers: hasRegionCounts ? pdStores.map(({ regionCount }) => regionCount) : undefined,
     hasUniformRules: new Set(classes.map(tikvRulesKey)).size === 1,

@@ -62,8 +62,8 @@ export function unappliedDifferences(
 }
 
 /** Returns the settings as the files state them, because only a dump of today's cluster may show other values. */
-function writtenSettings(description: Description): ReadonlyMap<string, string> {
-  const { replication } = writtenCluster(description);
+function writtenSettings(described: Description): ReadonlyMap<string, string> {
+  const { replication } = writtenCluster(described);
   return new Map([
     ['max-replicas', `${replication.maxReplicas.value}`],
     ['location-labels', `${replication.locationLabels.value}`],
@@ -72,11 +72,11 @@ function writtenSettings(description: Description): ReadonlyMap<string, string> 
 }
 
 /**
- * Returns `cluster` with the replication settings in which the topology `next` differs from `previous`, or PD's refusal.
- * The result is `cluster` itself if they do not differ.
+ * Returns `described` with the replication settings in which the topology `next` differs from `previous`, or PD's refusal.
+ * The result is `described` itself if they do not differ.
  */
 export function withReplicationOf(
-  cluster: Description,
+  described: Description,
   previous: Description,
   next: Description,
 ): Result<Description> {
@@ -86,6 +86,6 @@ export function withReplicationOf(
   const clearing = changes.flatMap(([key]) => (key === 'isolation-level' ? [[key, ''] as const] : []));
   return [...clearing, ...changes].reduce<Result<Description>>(
     (last, [key, text]) => (last.ok ? withSetting(last.result, key, text) : last),
-    { ok: true, result: cluster },
+    { ok: true, result: described },
   );
 }

@@ -81,24 +81,26 @@ export interface OneFailure {
 }
 
 /** Returns the script of a single failure, with a heal step if `healsMs` is given. */
-export function failureScript(cluster: Description, request: OneFailure): Result<Script> {
+export function failureScript(described: Description, request: OneFailure): Result<Script> {
   const { fail, how = 'crash', healsMs, untilMs, seed, regions } = request;
-  const problem = request.writes === true ? noPlannedWrites(cluster) : undefined;
+  const problem = request.writes === true ? noPlannedWrites(described) : undefined;
   if (problem !== undefined) return { ok: false, problem };
   const writing = request.writes === true ? { writing: { isPlanned: true, tables: new Set<string>() } } : {};
-  const script = { start: cluster, cluster, untilMs, expectations: [], seed, regions, ...writing };
+  const script = { start: described, described, untilMs, expectations: [], seed, regions, ...writing };
   if (fail === '' && request.writes === true)
     return withPdLeader({ ...script, steps: [], untilMs: untilMs ?? defaultGrowthMs }, request.pdLeader);
-  const parts = linksIn(cluster, fail);
+  const parts = linksIn(described, fail);
   if (!parts.ok) return parts;
   const { links, rest } = parts.result;
   const hasNodes = links.length === 0 || rest.trim() !== '';
   if (!hasNodes && how !== 'crash' && how !== 'partition') return refused(linkOnlyCut);
-  const failure = hasNodes ? failureStep(cluster, rest, modes[how], goesDownWhenFull(cluster)) : undefined;
+  const failure = hasNodes
+    ? failureStep(described, rest, modes[how], goesDownWhenFull(described))
+    : undefined;
   if (failure?.ok === false) return failure;
   const cutLinks = new CutLinks();
   const failures = failure ? [failure.result] : [];
-  const steps = [...failures, ...cutLinks.cut(cluster, links)];
+  const steps = [...failures, ...cutLinks.cut(described, links)];
   const heals = [
     ...failures.map(
       ({ named: nodes, domains, subject }): Heal => ({
@@ -109,7 +111,7 @@ export function failureScript(cluster: Description, request: OneFailure): Result
         hasBucket: domains.some(isBucket),
       }),
     ),
-    ...cutLinks.mend(cluster, links),
+    ...cutLinks.mend(described, links),
   ];
   if (healsMs !== undefined) steps.push(...heals.map((heal) => ({ ...heal, atMs: healsMs })));
   return withPdLeader({ ...script, steps }, request.pdLeader);

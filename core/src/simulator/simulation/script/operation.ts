@@ -14,13 +14,13 @@ export interface OneOperation {
 
 /** Returns a script whose only step is the operation. */
 export function operationScript(
-  cluster: Description,
+  described: Description,
   { operation, store, seed }: OneOperation,
 ): Result<Script> {
-  const resolved = store === undefined ? undefined : resolveFailure(cluster, `store=${store}`);
+  const resolved = store === undefined ? undefined : resolveFailure(described, `store=${store}`);
   if (resolved?.ok === false) return resolved;
   const nodes =
-    resolved === undefined ? cluster.nodes.filter(({ role }) => role === 'tikv') : nodesIn(resolved.result);
+    resolved === undefined ? described.nodes.filter(({ role }) => role === 'tikv') : nodesIn(resolved.result);
   const step: Operation = {
     kind: 'do',
     atMs: 0,
@@ -32,6 +32,6 @@ export function operationScript(
   };
   return {
     ok: true,
-    result: { start: cluster, cluster, steps: [step], untilMs: undefined, expectations: [], seed },
+    result: { start: described, described, steps: [step], untilMs: undefined, expectations: [], seed },
   };
 }

@@ -59,7 +59,7 @@ const messages = {
 /** A topology file that a scenario's `scaleOut` or `apply` names. */
 export interface Target {
   /** The whole cluster after the file is applied. */
-  readonly cluster: Description;
+  readonly described: Description;
   /** The ids of the nodes that the file itself lists. */
   readonly listed: ReadonlySet<string>;
 }
@@ -78,17 +78,17 @@ export interface ScenarioContext {
 /** Returns the script of a scenario and its findings. The script must not be run if a finding is an error. */
 export function scenarioScript(
   scenario: Scenario,
-  described: Description,
+  today: Description,
   { targets, lineOf, writes = false, hasOwnEnd = false }: ScenarioContext,
 ): { readonly script: Script; readonly findings: readonly Finding[] } {
-  const start = withDataAmount(withAssumedData(described), scenario.fill?.value, scenario.regions?.value);
-  const cluster = [...targets.values()].reduce(
-    (merged, target) => withNodesOf(merged, target.cluster),
+  const start = withDataAmount(withAssumedData(today), scenario.fill?.value, scenario.regions?.value);
+  const described = [...targets.values()].reduce(
+    (merged, target) => withNodesOf(merged, target.described),
     start,
   );
-  const resolver = new EventResolver(start, cluster, targets, keysSetBy(scenario));
+  const resolver = new EventResolver(start, described, targets, keysSetBy(scenario));
   const usesPlanWrites = writes || scenario.writes?.value === 'plan';
-  const planWritesProblem = usesPlanWrites ? noPlannedWrites(described) : undefined;
+  const planWritesProblem = usesPlanWrites ? noPlannedWrites(today) : undefined;
   if (planWritesProblem !== undefined)
     resolver.report('incomplete', scenario.writes?.at ?? scenario.place, planWritesProblem);
   // A script counts its times from the first event. If the plan's writes are simulated, the times are not shifted,
@@ -113,12 +113,12 @@ export function scenarioScript(
     line: lineOf(place),
     stores:
       store === undefined
-        ? cluster.nodes.filter(({ role }) => role === 'tikv')
+        ? described.nodes.filter(({ role }) => role === 'tikv')
         : resolver.nodesOf(store, place),
   });
   const script: Script = {
     start,
-    cluster: { ...cluster, assumptions: resolver.currentCluster.assumptions },
+    described: { ...described, assumptions: resolver.currentCluster.assumptions },
     steps,
     untilMs: untilMs === undefined ? undefined : Math.max(0, untilMs - firstMs),
     expectations: scenario.expectations.map(resolveExpectation),
@@ -351,7 +351,7 @@ class EventResolver {
     const target = this.targets.get(file);
     if (target === undefined) return undefined;
     const members = new Set(this.members);
-    const targetIds = new Set(target.cluster.nodes.map(({ id }) => id));
+    const targetIds = new Set(target.described.nodes.map(({ id }) => id));
     const joins = this.currentCluster.nodes.filter(
       (node) => target.listed.has(node.id) && !members.has(node),
     );
@@ -365,7 +365,7 @@ class EventResolver {
     }
     for (const node of leaves) this.scaledIn.add(node);
     const args = { file, action: base.what };
-    for (const difference of unappliedDifferences(this.lastTopology, target.cluster, this.setKeys, args))
+    for (const difference of unappliedDifferences(this.lastTopology, target.described, this.setKeys, args))
       this.report('notApplied', at ?? place, difference);
     const remaining = [...members].filter((node) => !leaves.includes(node));
     return {
@@ -373,8 +373,8 @@ class EventResolver {
       subject: file,
       joins,
       leaves,
-      nodes: base.what === 'apply' ? this.applyUpgrade(target.cluster, remaining) : [],
-      ...(base.what === 'apply' && this.applyReplication(target.cluster, at ?? place)),
+      nodes: base.what === 'apply' ? this.applyUpgrade(target.described, remaining) : [],
+      ...(base.what === 'apply' && this.applyReplication(target.described, at ?? place)),
     };
   }
 

@@ -12,7 +12,7 @@ export interface Script {
   /** The cluster before the first step. */
   readonly start: Description;
   /** The same cluster as `start`, but with the nodes that join later added at the end. */
-  readonly cluster: Description;
+  readonly described: Description;
   /** The steps in chronological order. */
   readonly steps: readonly Step[];
   /** The end time. If undefined, the simulation ends when nothing happens any more. */

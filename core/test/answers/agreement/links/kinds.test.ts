@@ -181,8 +181,8 @@ describe('the kinds of Region by the formulas', () => {
     });
     fc.assert(
       fc.property(drawn, ({ sites, replicas, groups }) => {
-        const cluster = sitedCluster({ sites, pd: [`replication.max-replicas: ${replicas}`] });
-        const [part = assert.fail('no rule')] = survivalModels(cluster).main.ruleParts;
+        const described = sitedCluster({ sites, pd: [`replication.max-replicas: ${replicas}`] });
+        const [part = assert.fail('no rule')] = survivalModels(described).main.ruleParts;
         const kinds = [...copiesByGroup([part], (store) => groups[store] ?? '')];
         const failed = new Set([...part.members].filter((store) => groups[store] === 'x'));
         failedCopyChances(part, failed).forEach((chance, copies) => {

@@ -10,7 +10,7 @@ import { healthDump, storeDump } from '../written';
 import { planOf, podDump, type Texts } from './drawn-changes';
 
 export function filesOfState(state: ClusterState): Texts {
-  return state.cluster.isKubernetes ? manifestsOf(state) : tiupFilesOf(state);
+  return state.described.isKubernetes ? manifestsOf(state) : tiupFilesOf(state);
 }
 
 /** So that equal states have equal files. */
@@ -29,8 +29,8 @@ function manifestsOf({ objects, dead }: ClusterState): Texts {
 
 /** Settings and labels are those that PD has, and a store that is scaled in counts as gone. */
 function tiupFilesOf(state: ClusterState): Texts {
-  const { cluster, topology, sql } = state;
-  const { replication } = cluster.view.config;
+  const { described, topology, sql } = state;
+  const { replication } = described.view.config;
   const inForce = new Map([
     ...(topology.maps.get('server_configs > pd') ?? []),
     ['replication.max-replicas', `${replication.maxReplicas}`],
@@ -40,7 +40,7 @@ function tiupFilesOf(state: ClusterState): Texts {
   ]);
   const { servers, maps, leaving } = withoutServers(topology, [...topology.leaving]);
   const held = new Map(maps).set('server_configs > pd', inForce);
-  for (const { node, store } of cluster.stores.filter(({ node }) => node.role === 'tikv')) {
+  for (const { node, store } of described.stores.filter(({ node }) => node.role === 'tikv')) {
     // While a level is renamed, PD has both labels and places copies by one.
     const labels = store.labels
       .filter(({ key }) => replication.locationLabels.includes(key))
@@ -59,12 +59,12 @@ function tiupFilesOf(state: ClusterState): Texts {
   });
   const hostsOf = (role: string) =>
     [...servers.values()].flatMap((one) => (one.role === role ? (one.host?.value ?? []) : [])).sort();
-  const rules = cluster.rules?.rules.filter(({ groupId }) => groupId === 'pd') ?? [];
-  const { index, override } = ruleGroupIn(cluster.rules, 'pd');
+  const rules = described.rules?.rules.filter(({ groupId }) => groupId === 'pd') ?? [];
+  const { index, override } = ruleGroupIn(described.rules, 'pd');
   const bundle = { group_id: 'pd', group_index: index, group_override: override, rules: rules.map(ruleJson) };
   const policy = sql.get('POLICY p');
   return {
-    'topology.yaml': `# regionwise: version=${cluster.version}\n${text}`,
+    'topology.yaml': `# regionwise: version=${described.version}\n${text}`,
     'topology.plan.yaml': planOf(
       [...hostsOf('pd'), ...hostsOf('tidb')],
       text.includes('east') ? 'east' : 'z1',
@@ -78,12 +78,12 @@ function tiupFilesOf(state: ClusterState): Texts {
 }
 
 /** Only where a node is dead: no other file can say that. */
-function dumpsOf({ cluster, dead }: ClusterState, ids: ReadonlySet<string>): Texts {
+function dumpsOf({ described, dead }: ClusterState, ids: ReadonlySet<string>): Texts {
   const hostOf = (id: string) => hostPort(id).replace(/:\d+$/, '');
-  const nodes = cluster.nodes.filter(({ id }) => ids.has(id));
+  const nodes = described.nodes.filter(({ id }) => ids.has(id));
   const down = nodes.find(({ id }) => dead.has(id));
   if (down === undefined) return {};
-  const stores = cluster.stores
+  const stores = described.stores
     .filter(({ node }) => ids.has(node.id))
     .map(({ node, store }) => ({
       host: hostOf(node.id),

@@ -81,7 +81,7 @@ export function applied(state: ClusterState, action: Action): ClusterState {
 
 /** Two voters at the primary site, a follower and a learner at the other. */
 function withSiteRules(state: ClusterState): ClusterState {
-  const [usual] = state.cluster.rules?.rules ?? [];
+  const [usual] = state.described.rules?.rules ?? [];
   assert.ok(usual);
   const rule = (role: RuleRole, count: number, zone: string) => ({
     ...usual,
@@ -110,10 +110,10 @@ export function failed(
   assert.ok(found.ok, failure);
   const dead = new Set(found.result.flatMap(({ nodes }) => nodes.map(({ id }) => id)));
   const empty = { pdSettings: new Map(), sql: new Map(), objects: new Map() };
-  const plain = { ...empty, cluster: described, topology: storedTopologyOf(file), dead };
+  const plain = { ...empty, described, topology: storedTopologyOf(file), dead };
   const state = text === twoSites ? withSiteRules(plain) : plain;
   const trouble = clusterTroubleOf({
-    cluster: state.cluster,
+    described: state.described,
     domains: found.result,
     service: { pd: pdServes(state) ? 'quorum' : 'lost', tidb: 1 },
     noQuorumShare: loss === 'none' ? 0 : 0.5,

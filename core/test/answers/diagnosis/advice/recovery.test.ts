@@ -9,14 +9,14 @@ import { allLines, applied, failed, type Loss, linesOf, pods, rows, twoSites } f
 
 /** What keeps the cluster from serving. */
 function faultsOf(state: ClusterState, before: ClusterState, loss: Loss): string[] {
-  const { cluster, dead, recovery, topology, pdSettings } = state;
-  const stores = cluster.stores.filter(({ node }) => isRunning(state, node.id));
-  const clients = cluster.nodes.filter(({ id, role }) => role !== 'pd' && !dead.has(id));
+  const { described, dead, recovery, topology, pdSettings } = state;
+  const stores = described.stores.filter(({ node }) => isRunning(state, node.id));
+  const clients = described.nodes.filter(({ id, role }) => role !== 'pd' && !dead.has(id));
   const isRestored =
     dead.size === 0 &&
     recovery?.givenUp === undefined &&
     stores.every(({ node }) => before.dead.has(node.id));
-  const waited = cluster.stores.filter(
+  const waited = described.stores.filter(
     ({ node }) => before.dead.has(node.id) && !recovery?.givenUp?.includes(node.id),
   );
   const faults = {
@@ -26,13 +26,13 @@ function faultsOf(state: ClusterState, before: ClusterState, loss: Loss): string
       ({ node }) => !before.dead.has(node.id) && recovery?.unregistered?.includes(node.id),
     ),
     'Regions wait for a dead store': loss !== 'none' && !isRestored && waited.length > 0,
-    'a rule has too few stores': cluster.rules?.rules.some(
+    'a rule has too few stores': described.rules?.rules.some(
       ({ labelConstraints, count }) =>
         labelConstraints.length > 0 &&
         stores.filter(({ store }) => matchesConstraints(store, labelConstraints)).length < count,
     ),
     'writes wait for the lost site':
-      cluster.requests.drAutoSync !== undefined &&
+      described.requests.drAutoSync !== undefined &&
       pdSettings.get('replication-mode.replication-mode') !== 'majority',
     'TiUP still has a dead node': [...dead].some((id) => topology.servers.has(id)),
   };

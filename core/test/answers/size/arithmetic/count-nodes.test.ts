@@ -6,7 +6,7 @@ import { render } from '#core/base/messages/message';
 import { rendered } from '#core/base/messages/rendered';
 import type { Reason } from '#core/model/results/remedy';
 import { storageGrowthOf } from '#core/model/sizing/forecast/growing';
-import { described } from '../../../described';
+import { descriptionOf } from '../../../described';
 import { filesOf } from '../../../model/capacity/clusters';
 
 const three = { tikv: [1, 1, 1], isIsolated: true };
@@ -15,8 +15,10 @@ const six = { tikv: [2, 2, 2] };
 describe('the counts of nodes', () => {
   it('are 12 TiKV for the disks and 3 for the load, with 6 TB and no queries', () => {
     // A zone has 2 TB, which fill 3 disks of 1 TB to less than 79 %. A fourth disk is for the repair.
-    const cluster = described(filesOf(three, 'workload: { sizeOnDisk: 6 TB }'));
-    const inputs = new Map(countedInputs(cluster, cluster.demand, countersOf(cluster, cluster.demand), 0));
+    const described = descriptionOf(filesOf(three, 'workload: { sizeOnDisk: 6 TB }'));
+    const inputs = new Map(
+      countedInputs(described, described.demand, countersOf(described, described.demand), 0),
+    );
     assert.deepEqual(
       ['tikv_for_disk', 'tikv_for_load'].map((name) => inputs.get(name)?.value.mid),
       [12, 3],
@@ -28,9 +30,9 @@ describe('the counts of nodes', () => {
       ...file,
       text: file.text.replace('pd_servers:', 'tiflash_servers: [{ host: 10.0.1.1 }, { host: 10.0.2.1 }]\n$&'),
     }));
-    const cluster = described(files);
+    const described = descriptionOf(files);
     assert.deepEqual(
-      countersOf(cluster, cluster.demand)
+      countersOf(described, described.demand)
         .map(({ component }) => component)
         .slice(0, 3),
       ['tikv', 'tidb', 'tiflash'],
@@ -45,12 +47,12 @@ describe('growing data', () => {
     [24, 2.25],
   ] as const)
     it(`takes ${factor} times the storage after ${month} months at 50 % a year`, () => {
-      const { demand } = described(filesOf(six, 'workload: { sizeOnDisk: 1 TB, growth: 50 %/year }'));
+      const { demand } = descriptionOf(filesOf(six, 'workload: { sizeOnDisk: 1 TB, growth: 50 %/year }'));
       assert.equal(storageGrowthOf(demand, month).toFixed(2), factor.toFixed(2));
     });
 
   it('is written at the observed rate', () => {
-    const { demand } = described(filesOf(six, 'workload: { data: 1 TB }\nobserved: { ingest: 7 MB/s }'));
+    const { demand } = descriptionOf(filesOf(six, 'workload: { data: 1 TB }\nobserved: { ingest: 7 MB/s }'));
     assert.equal(demand.sheet.value('write_rate')?.mid, 7e6);
   });
 
@@ -62,7 +64,7 @@ describe('growing data', () => {
   ] as const;
   for (const [used, when] of rows)
     it(`of ${used} is repaired across zones: ${when}`, () => {
-      const price = sizedRepairPrice(described(filesOf(six, `workload: { sizeOnDisk: ${used} }`)), 12);
+      const price = sizedRepairPrice(descriptionOf(filesOf(six, `workload: { sizeOnDisk: ${used} }`)), 12);
       assert.equal(
         price ? (render(price, 'en').startsWith('In 12 months') ? 'later' : 'today') : 'never',
         when,
@@ -77,7 +79,7 @@ describe('the reason for more cores', () => {
     const larger = files.map((file) => ({ ...file, text: file.text.replace('cpu: 10', 'cpu: 20') }));
     const causes = { present: [], purchases: [], ordered: [] };
     const [reason] = rendered<Reason[]>(
-      loadReasons(described(files), described(larger), causes, 0, undefined),
+      loadReasons(descriptionOf(files), descriptionOf(larger), causes, 0, undefined),
       'en',
     );
     assert.deepEqual(

@@ -3,13 +3,13 @@ import { fleetUses } from '#core/answers/size/arithmetic/fleet-use';
 import { demandSum } from '#core/answers/size/arithmetic/sums';
 import { render } from '#core/base/messages/message';
 import { placedFleetOf } from '#core/model/capacity/assumed-domains';
-import { described } from '../../../described';
+import { descriptionOf } from '../../../described';
 import { filesOf } from '../../../model/capacity/clusters';
 
 describe('the growth in the sum of a demand', () => {
   function diskRowOf(workload: string, month: number) {
-    const cluster = described(filesOf({ tikv: [1, 1, 1] }, `workload: { ${workload}, qps: 1000 }`));
-    const rows = fleetUses(cluster, placedFleetOf(cluster), month);
+    const described = descriptionOf(filesOf({ tikv: [1, 1, 1] }, `workload: { ${workload}, qps: 1000 }`));
+    const rows = fleetUses(described, placedFleetOf(described), month);
     return (
       rows.find(({ worst }) => worst.component === 'tikv' && worst.resource === 'disk-space') ?? assert.fail()
     );

@@ -1,12 +1,12 @@
 import { strict as assert } from 'node:assert';
 import { growingSteps } from '#core/answers/size/choice/resizing';
-import { described } from '../../../described';
+import { descriptionOf } from '../../../described';
 import { filesOf, type Shape } from '../../../model/capacity/clusters';
 
 describe('new machines, if no loss must be survived,', () => {
   function countsAfter(added: number, component: 'tikv' | 'tidb', shape: Shape, plan: string) {
     const steps = growingSteps(
-      described(filesOf(shape, `${plan}\nobjectives: { survive: none }`)),
+      descriptionOf(filesOf(shape, `${plan}\nobjectives: { survive: none }`)),
       component,
       added,
     );

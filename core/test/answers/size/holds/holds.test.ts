@@ -18,7 +18,7 @@ function topology(machines: Readonly<Record<string, string>>, rest = ''): string
   return sections.join('') + rest;
 }
 
-function described(text: string, plan = '') {
+function descriptionOf(text: string, plan = '') {
   const planFiles = plan === '' ? [] : [{ path: 'topology.plan.yaml', text: plan }];
   const { clusters, plans } = openWorkspace([{ path: 'topology.yaml', text }, ...planFiles]);
   const [cluster] = clusters;
@@ -26,7 +26,7 @@ function described(text: string, plan = '') {
   return describeCluster(cluster, plans.get(cluster));
 }
 
-const sized = (text: string, plan = '') => quickSize(described(text, plan), { language: 'en' });
+const sized = (text: string, plan = '') => quickSize(descriptionOf(text, plan), { language: 'en' });
 
 const apart = { pd: 'abc', tidb: 'de', tikv: 'fgh' };
 const [plain, shared, stores] = [
@@ -71,7 +71,7 @@ describe('what the nodes hold', () => {
     ['one machine', laptop, '', '', 0],
   ] as const)
     it(`assumes only what is not stated, with ${name}`, () => {
-      const holds = holdsOf(described(text, plan));
+      const holds = holdsOf(descriptionOf(text, plan));
       assert.equal(holds.assumed.map(({ key, value }) => `${key}=${value}`).join(', '), assumed);
       const expected = (diskBytes * 0.79) / 0.45;
       assert.ok(Math.abs((holds.data?.mid ?? 0) - expected) <= 0.03 * expected, `${holds.data?.mid}`);
@@ -81,7 +81,10 @@ describe('what the nodes hold', () => {
   it('gives TiFlash a figure at which the verdict turns', () => {
     const text = topology({ ...apart, tiflash: 'ij' });
     // Each of two nodes has a whole replica: 2 TB × 79 % ÷ 0.444.
-    assert.equal(render(holdingsOf(described(text)).at(-1)?.amount ?? '', 'en'), 'about 3.6 TB of tables');
+    assert.equal(
+      render(holdingsOf(descriptionOf(text)).at(-1)?.amount ?? '', 'en'),
+      'about 3.6 TB of tables',
+    );
     const isShort = (size: string) =>
       sized(
         text,

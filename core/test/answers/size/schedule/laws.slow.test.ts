@@ -13,8 +13,8 @@ function missingOn(dated: Dated, day: number, component: string): number {
 }
 
 function firstOrder(dated: Dated, day = 0) {
-  const cluster = onDay(dated, day);
-  const [first] = firstStepsOf(cluster, ordersOf(cluster, horizon), horizon);
+  const described = onDay(dated, day);
+  const [first] = firstStepsOf(described, ordersOf(described, horizon), horizon);
   assert.ok(first);
   return { ...first, daysLeft: first.daysLeft + day, daysToOrder: first.daysToOrder + day };
 }
@@ -70,8 +70,8 @@ describe('the laws of dates', () => {
       });
 
       it('is never short if its orders are followed', () => {
-        const cluster = onDay(dated, 0);
-        const deliveries = deliveriesOf(cluster, ordersOf(cluster, horizon), horizon);
+        const described = onDay(dated, 0);
+        const deliveries = deliveriesOf(described, ordersOf(described, horizon), horizon);
         // The demand is nearest to the nodes on the day before a delivery, after a return, and at the end.
         const days = [
           730,

@@ -43,8 +43,8 @@ function idleMessage(path: string, others: readonly string[]): string {
 }
 
 function assumptionsWith(paths: readonly string[]) {
-  const cluster = describedWithPlan(topology, planWith(paths));
-  return assumptionsOf(cluster, cluster.demand.sheet).map(({ template }) => template);
+  const described = describedWithPlan(topology, planWith(paths));
+  return assumptionsOf(described, described.demand.sheet).map(({ template }) => template);
 }
 
 const needsOf = (key: string) => firstOf(planKeys.find(({ path }) => path === key)?.needs);

@@ -82,10 +82,10 @@ spec: { pd: { replicas: 3 }, tikv: { replicas: 3 }, tidb: { replicas: 2 } }`;
 });
 
 describe('failure domains', () => {
-  const cluster = describedBy(text);
+  const described = describedBy(text);
   for (const { fail, ids, problem } of rows) {
     it(`${fail === '' ? '(nothing)' : fail} → ${ids ?? String(problem)}`, () => {
-      const found = resolveFailure(cluster, fail);
+      const found = resolveFailure(described, fail);
       if (problem !== undefined) {
         assert.ok(!found.ok);
         assert.match(render(found.problem, 'en'), problem);
@@ -119,8 +119,8 @@ describe('the name of a level', () => {
 
   for (const key of ['room', 'hall', 'floor', 'row', 'rack', 'cabinet', 'chassis', 'example.com/Cabinet']) {
     it(`${key} fails in the same domains for survive and for the choice of a failure`, () => {
-      const cluster = labelled(key);
-      const levels = failureLevels(cluster.levels, nodesByRole(cluster.nodes));
+      const described = labelled(key);
+      const levels = failureLevels(described.levels, nodesByRole(described.nodes));
       const paths = ['z0/r0', 'z0/r1', 'z1/r0', 'z1/r1'].map(
         (path) => `zone=${path.replace('/', `/${key}=`)}`,
       );
@@ -133,7 +133,7 @@ describe('the name of a level', () => {
         paths,
       );
       assert.deepEqual(
-        listDomains(cluster).flatMap(({ level, path }) => (level === key ? [path] : [])),
+        listDomains(described).flatMap(({ level, path }) => (level === key ? [path] : [])),
         paths,
       );
     });

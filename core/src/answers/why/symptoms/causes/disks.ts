@@ -91,14 +91,14 @@ export const otherFiles = causeOf({
     if (store.usedBytes === 0 && !(evidence.has(store, 'regionCount') && store.regionCount === 0))
       return 'unseen';
     const address = evidence.addressOf(store);
-    const disk = diskOfStore(evidence.cluster, address);
+    const disk = diskOfStore(evidence.described, address);
     return (
       disk?.otherFiles === 'large' && {
         text: message(tr('Files that are not TiKV’s data take {size}, or {share} of the disk.'), {
           size: printBytes(disk.otherShare * disk.account.sizeBytes, 'binary'),
           share: printShare(disk.otherShare),
         }),
-        cure: () => [otherFilesStep(evidence.cluster, address)],
+        cure: () => [otherFilesStep(evidence.described, address)],
       }
     );
   },
@@ -152,8 +152,8 @@ export const placeholderFile = causeOf({
   name: tr('TiKV’s placeholder file'),
   isHarmless: true,
   fields: ['capacityBytes', 'availableBytes', 'regionSizeMib'],
-  prove: ({ cluster }, { store }) => {
-    const bytes = placeholderBytesOn(cluster.source.cluster, store.capacityBytes);
+  prove: ({ described }, { store }) => {
+    const bytes = placeholderBytesOn(described.source.cluster, store.capacityBytes);
     return (
       unexplainedBytes(store) <= bytes + fileSystemShare * store.capacityBytes && {
         text: message(

@@ -25,7 +25,7 @@ export function leaderScheduler(type: 'evict-leader' | 'grant-leader'): Cause {
     fields: [],
     prove: (evidence, suspect) => {
       const names = evidence.dumped?.schedulerNames;
-      const lacksStores = evidence.cluster.schedulers.withUnknownStores.includes(type);
+      const lacksStores = evidence.described.schedulers.withUnknownStores.includes(type);
       return (
         isListed(evidence, suspect) ||
         (type === 'evict-leader' &&
@@ -67,7 +67,7 @@ export const slowStore = causeOf({
   name: tr('a disk that is slow, or was a short while ago'),
   fields: ['slowScore'],
   prove: (evidence, suspect) => {
-    const { view } = evidence.cluster;
+    const { view } = evidence.described;
     const store = view.store(suspect.store.id);
     return (store && !isSlowWithOthers(view, store) && isSlowNow(evidence, suspect)) || 'unseen';
   },
@@ -81,7 +81,7 @@ export const rejectLeader = causeOf({
   needs: ['config'],
   fields: ['labels'],
   prove: (evidence, { store }) => {
-    const label = evidence.cluster.view.config.labelProperty['reject-leader']?.find(({ key, value }) =>
+    const label = evidence.described.view.config.labelProperty['reject-leader']?.find(({ key, value }) =>
       store.labels.some((own) => own.key === key && own.value === value),
     );
     return (
@@ -102,12 +102,12 @@ export const rejectLeader = causeOf({
 });
 
 const leadingStores = remembered(
-  ({ up, cluster }: EvidenceOf<'labels'>) => new Set(up.filter((one) => mayLead(cluster.rules, one))),
+  ({ up, described }: EvidenceOf<'labels'>) => new Set(up.filter((one) => mayLead(described.rules, one))),
 );
 
-const bindingsOf = remembered(({ up, cluster }: EvidenceOf<'labels'>) =>
+const bindingsOf = remembered(({ up, described }: EvidenceOf<'labels'>) =>
   leaderBindings(
-    cluster.classes.map(({ rules }) => rules),
+    described.classes.map(({ rules }) => rules),
     up,
   ),
 );
@@ -129,7 +129,7 @@ export const leaderRule = causeOf({
     const [leading, all] = [leadingStores(evidence), evidence.up.length];
     // The rules explain no more than an even share among the stores that may lead.
     const isEven =
-      !evidence.cluster.dumps.includes('store') ||
+      !evidence.described.dumps.includes('store') ||
       store.leaderCount <= (1.5 * sum(evidence.all(figures.leaders))) / leading.size;
     if (has === 'less' ? !leading.has(store) : leading.has(store) && leading.size < all && isEven)
       return {
@@ -161,8 +161,8 @@ export const leadersBySize = causeOf({
   isHarmless: true,
   needs: ['config'],
   fields: ['leaderSizeMib'],
-  prove: ({ cluster, up }, { store }) => {
-    if (cluster.view.config.schedule.leaderSchedulePolicy !== 'size') return undefined;
+  prove: ({ described, up }, { store }) => {
+    if (described.view.config.schedule.leaderSchedulePolicy !== 'size') return undefined;
     const ratio = (store.leaderSizeMib * up.length) / sum(up.map(({ leaderSizeMib }) => leaderSizeMib));
     const size = printBytes(store.leaderSizeMib * mib);
     return (

@@ -21,13 +21,13 @@ import { settlingMs } from './leaders';
 
 type Counted = StoreWith<'regionCount'>;
 
-function addedPerMinute({ cluster }: EvidenceOf<never>, { id }: StoreWith<never>): number {
-  return cluster.storeLimits(id, 'add-peer') || defaultPeersPerMinute.tikv;
+function addedPerMinute({ described }: EvidenceOf<never>, { id }: StoreWith<never>): number {
+  return described.storeLimits(id, 'add-peer') || defaultPeersPerMinute.tikv;
 }
 
 /** Returns the number of Regions in the cluster. The description has PD's count only if the list shows the disks too. */
 export function regionCountOf({
-  cluster: { data, demand },
+  described: { data, demand },
   tikv,
   isMeasured,
 }: EvidenceOf<'regionCount'>): number {
@@ -134,8 +134,8 @@ export const missingLabel = causeOf({
 });
 
 /** Returns the rules that may use each store, as a text that is equal for equal rules. */
-const rulesByStore = remembered(({ up, cluster }: EvidenceOf<'labels' | 'regionCount'>) => {
-  const rules = cluster.rules?.rules ?? [];
+const rulesByStore = remembered(({ up, described }: EvidenceOf<'labels' | 'regionCount'>) => {
+  const rules = described.rules?.rules ?? [];
   const keyOf = (store: StoreWith<'labels'>) =>
     `${rules.map((rule) => matchesConstraints(store, rule.labelConstraints))} ${labelValue(store, specialUseKey)}`;
   return [...groupBy(up, keyOf).values()];
@@ -164,7 +164,7 @@ export const ruleExcludes = causeOf({
   needs: ['rules'],
   fields: ['labels', 'regionCount'],
   prove: (evidence, { store }) => {
-    const { rules, standings } = evidence.cluster;
+    const { rules, standings } = evidence.described;
     const fits = ({ labelConstraints }: Rule) => matchesConstraints(store, labelConstraints);
     if (rules !== undefined && !rules.list.some(({ applied }) => applied.some(fits)))
       return ['measured', 'stated'].includes(standings.rules) ? withoutRule(evidence, store) : 'unseen';
@@ -212,7 +212,7 @@ export const unevenZones = causeOf({
   fields: ['labels', 'regionCount'],
   prove: (evidence, { store, has }) => {
     let siblings = evidence.up;
-    let replicas = voterCount(evidence.cluster.classes[0]?.rules ?? []);
+    let replicas = voterCount(evidence.described.classes[0]?.rules ?? []);
     for (const level of evidence.levels()) {
       const domains = groupBy(siblings, (one) => labelValue(one, level));
       const name = labelValue(store, level);

@@ -13,8 +13,8 @@ import type { EvidenceOf } from '../evidence';
 import { halted, hiddenPause, limitZero, snapshotSteps, snapshotsStuck } from './scheduling';
 
 /** Returns true if labels decide which TiKV may take a replica, and not only which one PD prefers. */
-function restrictsByLabels({ cluster }: EvidenceOf<never>): boolean {
-  return cluster.classes
+function restrictsByLabels({ described }: EvidenceOf<never>): boolean {
+  return described.classes
     .flatMap(({ rules }) => rules)
     .some(
       ({ isolationLevel, labelConstraints }) =>
@@ -29,9 +29,9 @@ function byStuckRegions(...reasons: readonly string[]): Test<never> {
     const { want } = evidence.stuck().find((group) => reasons.includes(group.want.reason)) ?? {};
     return (
       want && {
-        text: reasonMessage(want, new Explainer(evidence.cluster)),
+        text: reasonMessage(want, new Explainer(evidence.described)),
         code: want.reason,
-        cure: once(() => evidence.adviceFor(obstaclesOfBlockedRegion(evidence.cluster, want))),
+        cure: once(() => evidence.adviceFor(obstaclesOfBlockedRegion(evidence.described, want))),
       }
     );
   });
@@ -49,7 +49,7 @@ export const repairCauses: readonly Cause[] = [
     fields: ['lastHeartbeatMs'],
     prove: (evidence, suspect) =>
       hasLeaderless(evidence, suspect) ||
-      (!evidence.cluster.regions?.isWhole && absentNodes(evidence.cluster).silent.size > 1 && 'unseen'),
+      (!evidence.described.regions?.isWhole && absentNodes(evidence.described).silent.size > 1 && 'unseen'),
     look: [tr('List the Regions that have a peer down.'), 'region check down-peer'],
   }),
   causeOf({
@@ -87,7 +87,7 @@ export const repairCauses: readonly Cause[] = [
     needs: ['config'],
     fields: [],
     prove: (evidence, { store }) => {
-      const { rules, view, storeById } = evidence.cluster;
+      const { rules, view, storeById } = evidence.described;
       const state = storeById.get(store.id)?.state;
       const [key, isOn] =
         state === 'Up'

@@ -140,7 +140,7 @@ export const snapshotsStuck = causeOf({
   name: tr('snapshots that do not finish'),
   fields: ['isBusy', 'pendingPeerCount'],
   prove: (evidence, { store: { isBusy, pendingPeerCount: count } }) =>
-    (isBusy || count > (evidence.cluster.view.config.schedule.maxPendingPeerCount || count)) && {
+    (isBusy || count > (evidence.described.view.config.schedule.maxPendingPeerCount || count)) && {
       text: message(tr('The store is busy or behind, with {count} pending peers, so PD sends it nothing.'), {
         count,
       }),
