@@ -2,7 +2,7 @@
 
 import { render } from '#core/base/messages/message';
 import { applyEdits } from '#core/base/text/edit/edit';
-import type { Range } from '#core/base/text/tree/lines';
+import type { TextRange } from '#core/base/text/tree/lines';
 import { analyse } from '#core/check/analyse';
 import { check } from '#core/check/check';
 import type { FindingResult } from '#core/model/results/check-result';
@@ -68,6 +68,6 @@ function print(finding: FindingResult, name: string, withFixes: boolean): string
   return lines;
 }
 
-function start({ start: { line, character } }: Range): string {
+function start({ start: { line, character } }: TextRange): string {
   return `${line + 1}:${character + 1}`;
 }

@@ -8,10 +8,10 @@ import { ChangePanels } from '../webview/change-panels';
 import { FormPanel } from '../webview/form/panel';
 import { ImportPanel } from '../webview/import-panel';
 import { ReportPanel } from '../webview/panel';
-import { type CreateClient, Session } from './client';
+import { type CreateClient, ServerConnection } from './client';
 import { AllClustersPanel, allClustersCommand } from './cluster-view/all-clusters';
 import { ClusterFiles } from './cluster-view/cluster-files';
-import { ClusterView } from './cluster-view/cluster-view';
+import { ClusterSideBar } from './cluster-view/cluster-view';
 import { applyFix } from './commands/apply-fix';
 import { askEdit } from './commands/ask-edit';
 import { askValue } from './commands/ask-value';
@@ -59,7 +59,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
   const status = new TopologyStatus(outcomes);
   const notes = new SectionNotes();
   const editHints = new EditHints();
-  const session: Session = new Session(
+  const session: ServerConnection = new ServerConnection(
     context,
     createClient,
     (params) => {
@@ -125,7 +125,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     reports,
     outcomes,
     imports,
-    new ClusterView(clusterFiles),
+    new ClusterSideBar(clusterFiles),
     allClusters,
     clusterFiles,
     new ScenarioTests(session),

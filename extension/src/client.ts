@@ -51,7 +51,7 @@ export type CreateClient = (
  * The extension's connection to the language server. The LSP library is not loaded before `start`, so unrelated YAML
  * files cause no overhead.
  */
-export class Session implements Disposable {
+export class ServerConnection implements Disposable {
   readonly output: LogOutputChannel = window.createOutputChannel('Regionwise', { log: true });
   /** Keeps the commands of lenses working after VS Code has requested new lenses. */
   private readonly lensCommands = new LensCommands();

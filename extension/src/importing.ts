@@ -3,21 +3,24 @@
 import { l10n, ProgressLocation, Uri, window } from 'vscode';
 import {
   type ChangedFile,
-  type ImportAnswer,
   type ImportParams,
+  type ImportResponse,
   importRequest,
 } from '../../server/src/protocol/import';
 import { applyChanges } from '../webview/acts/editor-host';
-import type { Session } from './client';
+import type { ServerConnection } from './client';
 import { escapeIcons, pickChoice } from './commands/pick';
 
-type Imported = Exclude<ImportAnswer, { readonly problem: string }>;
+type Imported = Exclude<ImportResponse, { readonly problem: string }>;
 
 /** Sends `regionwise/import`, and asks the user for what the server cannot tell. Shows a problem instead of returning it. */
-export async function requestImport(session: Session, params: ImportParams): Promise<Imported | undefined> {
+export async function requestImport(
+  session: ServerConnection,
+  params: ImportParams,
+): Promise<Imported | undefined> {
   const answer = await window.withProgress(
     { location: ProgressLocation.Window, title: l10n.t('Importing') },
-    () => session.request<ImportAnswer | null>(importRequest, params),
+    () => session.request<ImportResponse | null>(importRequest, params),
   );
   if (answer !== null && 'files' in answer) return answer;
   if (answer?.asks === 'force') {

@@ -12,7 +12,7 @@ import {
   workspace,
 } from 'vscode';
 import type { SimulatedDown } from '../../server/src/protocol/clusters';
-import type { OutcomeLine, Shown } from '../../server/src/protocol/requests';
+import type { OutcomeLine, ShownSimulations } from '../../server/src/protocol/requests';
 import type { RunCaption } from '../../server/src/protocol/run-caption';
 import { failedParts, runName, takesDown } from '../../server/src/protocol/run-name';
 import { hintsAt, type RunStory, type SectionLenses } from '../../server/src/protocol/run-story';
@@ -43,7 +43,7 @@ interface AnnotatedFile {
 interface DrawnSimulation {
   readonly uri: Uri;
   /** What was simulated: a failure, an operation or a scenario. */
-  readonly failure: Shown;
+  readonly failure: ShownSimulations;
   /** The server's latest answer. Empty until the first has arrived. */
   readonly answer: Partial<Answer>;
   /** True while the next answer is awaited. The lenses and the status bar keep the last, so that they do not flicker. */
@@ -61,7 +61,7 @@ interface DrawnSimulation {
 export interface Rerunner {
   /** Returns true if the failure is simulated again automatically, because its report is visible. */
   readonly rerunsAutomatically: (uri: Uri) => boolean;
-  readonly rerun: (uri: Uri, failure: Shown) => void;
+  readonly rerun: (uri: Uri, failure: ShownSimulations) => void;
 }
 
 /**
@@ -99,12 +99,12 @@ export class Outcomes implements Disposable {
   }
 
   /** Returns the failure that is drawn for a topology. */
-  failureOf(uri: Uri): Shown | undefined {
+  failureOf(uri: Uri): ShownSimulations | undefined {
     return this.drawn.get(uri.toString())?.failure;
   }
 
   /** Returns the displayed failure if it takes nodes down, so that more failed nodes can be added to it. */
-  extendableFailureOf(uri: Uri): Shown | undefined {
+  extendableFailureOf(uri: Uri): ShownSimulations | undefined {
     const drawn = this.drawn.get(uri.toString());
     return drawn && !drawn.outdated && takesDown(drawn.failure) ? drawn.failure : undefined;
   }
@@ -159,7 +159,7 @@ export class Outcomes implements Disposable {
   }
 
   /** Draws the answer of a simulation, or without `answer` waits for it. */
-  draw(uri: Uri, failure: Shown, answer?: Answer): void {
+  draw(uri: Uri, failure: ShownSimulations, answer?: Answer): void {
     const last = this.drawn.get(uri.toString());
     const empty = { uri, answer: {}, files: new Map(), outdated: false, scrolledFor: undefined };
     this.drawn.set(
@@ -192,7 +192,7 @@ export class Outcomes implements Disposable {
   }
 
   /** Records the texts that an answer is about, and scrolls to what has failed. */
-  private answered(uri: Uri, failure: Shown, answer: Answer): DrawnSimulation {
+  private answered(uri: Uri, failure: ShownSimulations, answer: Answer): DrawnSimulation {
     const { lines = [], stepLines = [], story } = answer;
     const allLines = [...lines, ...stepLines.flat()];
     const marks = [

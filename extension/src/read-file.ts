@@ -1,7 +1,7 @@
 /** Answers the language server's requests to read files and list folders, through VS Code's file system. */
 
 import { FileSystemError, FileType, Uri, workspace } from 'vscode';
-import { type Disk, readText } from '../../server/src/files/read-text';
+import { type FileOperations, readText } from '../../server/src/files/read-text';
 import type {
   ListFolderAnswer,
   ListFolderParams,
@@ -23,8 +23,8 @@ function throwWithSystemCode(error: unknown): never {
   throw code === undefined ? error : Object.assign(new Error(code), { code });
 }
 
-/** The `Disk` that uses VS Code's file system, so it works locally, on a remote machine and in the browser. */
-export const workspaceDisk: Disk<Uri> = {
+/** The `FileOperations` that uses VS Code's file system, so it works locally, on a remote machine and in the browser. */
+export const workspaceDisk: FileOperations<Uri> = {
   stat: async (uri) => {
     const { type, size } = await workspace.fs.stat(uri).then(undefined, throwWithSystemCode);
     if (type & FileType.Directory) return { kind: 'folder', bytes: 0 };

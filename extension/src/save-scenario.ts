@@ -5,11 +5,11 @@ import {
   type SaveScenarioParams,
   saveScenarioRequest,
 } from '../../server/src/protocol/save-scenario';
-import type { Session } from './client';
+import type { ServerConnection } from './client';
 import { createFile } from './new-files';
 
 /** Runs *Save as scenario*, which writes a failure to a scenario file beside its topology and opens the file. */
-export async function saveScenario(session: Session, topology: Uri, run: Run): Promise<void> {
+export async function saveScenario(session: ServerConnection, topology: Uri, run: Run): Promise<void> {
   const params: SaveScenarioParams = { uri: topology.toString(), run };
   const answer = await session.requestWithProgress<SaveScenarioAnswer | null>(
     l10n.t('Saving the scenario'),

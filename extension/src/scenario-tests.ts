@@ -22,7 +22,7 @@ import {
   type SimulateParams,
   simulateRequest,
 } from '../../server/src/protocol/requests';
-import type { Session } from './client';
+import type { ServerConnection } from './client';
 import { isSupportedDocument } from './documents';
 
 const scenarioFiles = '**/*.scenario.{yaml,yml}';
@@ -36,7 +36,7 @@ export class ScenarioTests implements Disposable {
   private readonly controller = tests.createTestController('regionwise', 'Regionwise');
   private readonly subscriptions: Disposable[];
 
-  constructor(private readonly session: Session) {
+  constructor(private readonly session: ServerConnection) {
     const { controller } = this;
     controller.resolveHandler = (file) =>
       file === undefined ? this.findFiles() : this.loadExpectations(file);

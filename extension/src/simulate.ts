@@ -1,18 +1,18 @@
 import { l10n, Uri, window, workspace } from 'vscode';
 import {
-  type Shown,
+  type ShownSimulations,
   type SimulateAnswer,
   type SimulateParams,
   simulateRequest,
 } from '../../server/src/protocol/requests';
 import { runName } from '../../server/src/protocol/run-name';
 import type { ReportPanel } from '../webview/panel';
-import type { Session } from './client';
+import type { ServerConnection } from './client';
 import type { Outcomes } from './outcomes';
 
 /** The services that a simulation command needs. */
 export interface SimulationServices {
-  readonly session: Session;
+  readonly session: ServerConnection;
   readonly outcomes: Outcomes;
   readonly reports: ReportPanel;
 }
@@ -21,7 +21,7 @@ export interface SimulationServices {
  * Simulates a failure, an operation or a scenario, with a progress notification. Then opens the report of the simulated
  * topology with the result.
  */
-export async function simulate(services: SimulationServices, uri: Uri, run: Shown): Promise<void> {
+export async function simulate(services: SimulationServices, uri: Uri, run: ShownSimulations): Promise<void> {
   const document = await workspace.openTextDocument(uri);
   const { version } = document;
   const params: SimulateParams = { uri: uri.toString(), ...run };

@@ -7,7 +7,7 @@ import {
   type DesignParams,
   designRequest,
 } from '../../server/src/protocol/design';
-import type { Session } from '../src/client';
+import type { ServerConnection } from '../src/client';
 import { showErrorWithLogButton } from '../src/commands/error-messages';
 import { reopen } from '../src/documents';
 import { PageRequests } from './live/requests';
@@ -18,7 +18,10 @@ import { showPage } from './show-page';
  * Shows a page with a form for the wish and with the designs that meet the wish. A design is a proposed topology.
  * Returns the design that the user chooses, or undefined if the user closes the page.
  */
-export async function chooseDesign(session: Session, wish: DesignParams): Promise<ChosenDesign | undefined> {
+export async function chooseDesign(
+  session: ServerConnection,
+  wish: DesignParams,
+): Promise<ChosenDesign | undefined> {
   const formPage = await session.request<DesignAnswer | null>(designRequest, {
     ...wish,
     inputs: {},

@@ -15,7 +15,7 @@ import type { ReportPage } from '../../server/src/protocol/report-page';
 import { type ReportPlace, tabOf } from '../../server/src/protocol/report-place';
 import {
   reportRequest,
-  type Shown,
+  type ShownSimulations,
   type SimulateAnswer,
   simulateRequest,
 } from '../../server/src/protocol/requests';
@@ -61,7 +61,7 @@ export interface ReportEditor {
    * Annotates the lines of the topology file with the outcome of the run. It is called when the run changes, and again
    * when `answer` arrives.
    */
-  draw(shown: Shown | undefined, answer?: Answer): void;
+  draw(shown: ShownSimulations | undefined, answer?: Answer): void;
   /** Makes those annotations show the step with this index. */
   drawStep(index: number): void;
   /** Handles the page's messages that `ReportHost` does not handle itself. */
@@ -78,7 +78,7 @@ export type Answer = ReportPage & ToldRun & Pick<SimulateAnswer, 'caption' | 'pr
 
 /** What a report should show. */
 export interface ShowOptions {
-  readonly shown?: Shown | undefined;
+  readonly shown?: ShownSimulations | undefined;
   /** The tab to open, scrolled to its top. */
   readonly tab?: ReportPlace | undefined;
   /** The id of the cluster whose tab that is, if the report has several. */
@@ -94,7 +94,7 @@ export class ReportHost {
   /** The URI of the report's document. */
   uri = '';
   /** The run that the report simulates. */
-  shown: Shown | undefined;
+  shown: ShownSimulations | undefined;
   /** The displayed answer. */
   page: Answer | undefined;
   /** Why the page is stale, if it is, and the notice to show above the page. */
@@ -154,7 +154,7 @@ export class ReportHost {
   }
 
   /** Simulates a run in the report, or clears the simulation if `shown` is undefined. */
-  simulate(shown: Shown | undefined): Promise<void> {
+  simulate(shown: ShownSimulations | undefined): Promise<void> {
     this.leaveProposalFor(shown);
     this.editor.draw(this.proposals.tried ? undefined : shown);
     return this.update(this.uri, { shown, tab: shown && 'failures' });
@@ -299,7 +299,7 @@ export class ReportHost {
     if (shown && this.shown === shown && this.page?.problem !== undefined) await this.simulate(undefined);
   }
 
-  private leaveProposalFor(shown: Shown | undefined): void {
+  private leaveProposalFor(shown: ShownSimulations | undefined): void {
     if (!this.proposals.canRun(shown)) this.proposals.triedCluster = undefined;
   }
 

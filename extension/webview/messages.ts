@@ -6,7 +6,7 @@
 import type { LossVerdict } from '../../server/src/protocol/loss-verdict';
 import type { BrokenFile } from '../../server/src/protocol/report-page';
 import { type ReportPlace, readPlace } from '../../server/src/protocol/report-place';
-import { type Run, runOperations, type Shown } from '../../server/src/protocol/requests';
+import { type Run, runOperations, type ShownSimulations } from '../../server/src/protocol/requests';
 import type { PlanView, WantedValues } from '../../server/src/protocol/what-if';
 import { type ActMessage, readAct } from './acts/message';
 import { type EditFormMessage, type EditFormUpdate, readEditForm } from './design/form-messages';
@@ -230,7 +230,7 @@ export type PageMessage =
 export interface PageState {
   readonly uri: string;
   /** The run that the page simulates, possibly with a second one to compare. */
-  readonly played?: Shown;
+  readonly played?: ShownSimulations;
   /** The scroll position, in CSS pixels. */
   readonly scrollPx: number;
   /** The id of the open tab's panel. */
@@ -330,7 +330,7 @@ export function readState(value: unknown): PageState | undefined {
  * Validates a run together with the optional run that it is `compared` with. Returns undefined if the value describes
  * no run.
  */
-export function readDisplayedRun(value: unknown): Shown | undefined {
+export function readDisplayedRun(value: unknown): ShownSimulations | undefined {
   const run = readRun(value);
   const compared = isRecord(value) ? readRun(value.compared) : undefined;
   return run && { ...run, ...(compared && { compared }) };

@@ -11,8 +11,8 @@ import {
   window,
   workspace,
 } from 'vscode';
-import { commands, type Shown, settingsSection } from '../../server/src/protocol/requests';
-import type { Session } from '../src/client';
+import { commands, type ShownSimulations, settingsSection } from '../../server/src/protocol/requests';
+import type { ServerConnection } from '../src/client';
 import { topologyOf } from '../src/commands/topology-finder';
 import { detectIn } from '../src/detect-in';
 import { isSupportedDocument, reopen } from '../src/documents';
@@ -61,7 +61,7 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
 
   constructor(
     private readonly extensionUri: Uri,
-    private readonly session: Session,
+    private readonly session: ServerConnection,
     private readonly outcomes: Outcomes,
     changes: ChangePanels,
     private readonly storage: ProposalStorage,
@@ -167,7 +167,7 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
     this.load(messagePage(sentence, this.retryLabel));
   }
 
-  draw(shown: Shown | undefined, answer?: Answer): void {
+  draw(shown: ShownSimulations | undefined, answer?: Answer): void {
     if (this.panel && answer) this.panel.title = answer.title;
     if (shown === undefined) this.outcomes.clear(this.uri);
     else this.outcomes.draw(this.uri, shown, answer);

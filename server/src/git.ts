@@ -12,7 +12,7 @@ const maxOutputBytes = 64 * 1024 ** 2;
 const linkMode = '120000';
 
 /** What the search for git needs to know of the machine. */
-export interface Machine {
+export interface GitEnvironment {
   readonly platform: string;
   readonly env: NodeJS.ProcessEnv;
   readonly exists: (path: string) => boolean;
@@ -22,7 +22,7 @@ export interface Machine {
 
 let developerToolsCheck: Promise<boolean> | undefined;
 
-const thisMachine: Machine = {
+const thisMachine: GitEnvironment = {
   platform: process.platform,
   env: process.env,
   exists: existsSync,
@@ -42,7 +42,7 @@ const thisMachine: Machine = {
  */
 export async function gitProgram(
   configured: readonly string[],
-  { platform, env, exists, hasDeveloperTools }: Machine = thisMachine,
+  { platform, env, exists, hasDeveloperTools }: GitEnvironment = thisMachine,
 ): Promise<string> {
   const isWindows = platform === 'win32';
   const { delimiter, join } = isWindows ? win32 : posix;

@@ -12,7 +12,7 @@ import { defaultRules } from '#core/engines/placement/rules/default-rules';
 import { ruleList, ruleView } from '#core/engines/placement/rules/rule-list';
 import { balanceLeader, balanceLeaderBatch } from '#core/engines/placement/schedulers/balance-leader';
 import { balanceRegion } from '#core/engines/placement/schedulers/balance-region';
-import { allKeys, type Scheduling, searchSome } from '#core/engines/placement/schedulers/scheduling';
+import { allKeys, type SchedulerRound, searchSome } from '#core/engines/placement/schedulers/scheduling';
 import { DrawnRegions } from '#core/engines/placement/settle/drawn-regions';
 import type { Figure } from './figures';
 
@@ -149,9 +149,9 @@ function measureBalance(even: ClusterView, regions: readonly Region[]): Figure[]
   const index = new DrawnRegions(regions, choose);
   const rounds = [
     { name: 'balance-region', run: balanceRegion },
-    { name: 'balance-leader', run: (round: Scheduling) => balanceLeader(round, balanceLeaderBatch) },
+    { name: 'balance-leader', run: (round: SchedulerRound) => balanceLeader(round, balanceLeaderBatch) },
   ];
-  const timed = (view: ClusterView, run: (round: Scheduling) => readonly Operator[]) => {
+  const timed = (view: ClusterView, run: (round: SchedulerRound) => readonly Operator[]) => {
     const from = process.cpuUsage();
     for (let call = 0; call < balanceCalls; call++) {
       run({

@@ -10,7 +10,7 @@ import { MemoryStorage } from '#core/engines/raft/log/memory-storage';
 import { type Configuration, configurationOf } from '#core/engines/raft/membership/configuration';
 import type { RaftNode } from '#core/engines/raft/node';
 import { advance, hasReady, takeReady } from '#core/engines/raft/ready';
-import { etcdSettings, type Settings, tikvSettings } from '#core/engines/raft/settings';
+import { etcdSettings, type RaftSettings, tikvSettings } from '#core/engines/raft/settings';
 import { step } from '#core/engines/raft/step';
 import { campaign, tick } from '#core/engines/raft/tick';
 import { raftstoreDefaults } from '#core/engines/raft/tikv/settings';
@@ -24,7 +24,7 @@ class Groups {
   readonly nodes: readonly RaftNode[];
   private readonly size: number;
 
-  constructor(count: number, configuration: Configuration, settings: Settings) {
+  constructor(count: number, configuration: Configuration, settings: RaftSettings) {
     const { voters } = configuration;
     this.size = voters.length;
     this.storages = Array.from({ length: count * this.size }, () => new MemoryStorage(configuration));
@@ -88,7 +88,7 @@ class Groups {
 }
 
 /** Commits per second of processor time, with some proposals under way at once. */
-function commits({ voters, under, rounds }: Row, settings: Settings): number[] {
+function commits({ voters, under, rounds }: Row, settings: RaftSettings): number[] {
   const ids = Array.from({ length: voters }, (_, at) => at + 1);
   const group = new Groups(1, configurationOf(ids), settings);
   group.elect(0);

@@ -1,7 +1,7 @@
 /** Replays recorded failures and changes on the engine, and compares our claims about Pending Pods with them. */
 
 import { groupBy } from '#core/base/collections/maps';
-import { hostnameKey, type NodeGroup, type Pod } from '#core/engines/scheduler/model';
+import { hostnameKey, type KubernetesNodeGroup, type Pod } from '#core/engines/scheduler/model';
 import type { InputFile } from '#core/index';
 import type { Cluster } from '#core/input/cluster/cluster';
 import { zoneOfNode } from '#core/input/formats/operator/pod-outcomes';
@@ -95,7 +95,7 @@ function* replay(today: Cluster, later: readonly Cluster[], run: readonly Step[]
 
 /** Returns true if Pods can start on all these Nodes, beside up to `passing` Pods on any Node. */
 function canStart(
-  groups: readonly NodeGroup[],
+  groups: readonly KubernetesNodeGroup[],
   pod: Pod,
   nodes: readonly string[],
   passing: number,

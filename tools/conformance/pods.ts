@@ -4,7 +4,7 @@ import { groupBy } from '#core/base/collections/maps';
 import { openCluster } from '#core/commands/answer';
 import { withPasted } from '#core/commands/library/pasted';
 import { nodeFilter } from '#core/engines/scheduler/filters';
-import type { NodeGroup } from '#core/engines/scheduler/model';
+import type { KubernetesNodeGroup } from '#core/engines/scheduler/model';
 import { check, type InputFile, survive } from '#core/index';
 import type { Cluster } from '#core/input/cluster/cluster';
 import { podOutcomeOf, schedulingProblemOf } from '#core/input/formats/operator/pod-outcomes';
@@ -146,7 +146,7 @@ function isHarmed({ instances, replication }: Cluster, run: Run, level: keyof ty
 /** Returns true if the filters allow the run in some order within each component, and the outcomes include it. */
 function isAllowed({ kubernetes }: Cluster, run: Run): boolean {
   if (kubernetes?.nodes === undefined) return false;
-  let groups: readonly NodeGroup[] | undefined = kubernetes.nodes.map((node) => ({
+  let groups: readonly KubernetesNodeGroup[] | undefined = kubernetes.nodes.map((node) => ({
     node,
     count: 1,
     pods: [],
@@ -155,9 +155,9 @@ function isAllowed({ kubernetes }: Cluster, run: Run): boolean {
     if (!set.instances.some((id) => id in run)) continue;
     const nodes = set.instances.flatMap((id) => run[id] ?? []);
     const place = (
-      before: readonly NodeGroup[],
+      before: readonly KubernetesNodeGroup[],
       left: readonly string[],
-    ): readonly NodeGroup[] | undefined => {
+    ): readonly KubernetesNodeGroup[] | undefined => {
       if (left.length === 0) return before;
       const refusalOf = nodeFilter(pod, before);
       for (const group of before.filter((one) => left.includes(one.node.name) && !refusalOf(one))) {

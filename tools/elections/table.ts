@@ -2,7 +2,7 @@
 import { questionKey, simulateElections } from '#core/engines/elections/election-times';
 import { hangTimers } from '#core/engines/elections/hang';
 import { pdElection } from '#core/engines/elections/pd-leader';
-import type { Question } from '#core/engines/elections/questions';
+import type { ElectionQuestion } from '#core/engines/elections/questions';
 import { raftstoreDefaults } from '#core/engines/raft/tikv/settings';
 
 export const tablePath = 'core/src/engines/elections/generated/default-times.ts';
@@ -20,7 +20,7 @@ const returns = [
 ] as const;
 
 /** With TiKV's defaults of a version, and with those of PD. */
-export function usualQuestions(version: string): Question[] {
+export function usualQuestions(version: string): ElectionQuestion[] {
   const settings = raftstoreDefaults(version);
   return [
     ...losses.map((how) => ({ settings, voters: 3, survivors: 2, how })),

@@ -1,6 +1,6 @@
 /** Generates the reference page of the commands and their flags from the definitions that the command line parses. */
 import { type Template, translate } from '#core/base';
-import type { Command, Flag } from '../../server/src/cli/command';
+import type { CliCommand, Flag } from '../../server/src/cli/command';
 import { commands } from '../../server/src/cli/commands';
 import { commonFlags } from '../../server/src/cli/flags';
 import { flagSyntax } from '../../server/src/cli/help';
@@ -35,7 +35,7 @@ export function flagsPage(): string {
   ].join('\n\n');
 }
 
-function section(command: Command, shared: readonly string[]): string {
+function section(command: CliCommand, shared: readonly string[]): string {
   const usage = `regionwise ${command.name} ${command.operands}`.trimEnd();
   const rows = rowsOf(command).filter((row) => !shared.includes(row));
   const table = rows.length === 0 ? [] : [['| flag | meaning |', '|---|---|', ...rows].join('\n')];
@@ -46,7 +46,7 @@ function usersOf(row: string): string[] {
   return commands.filter((command) => rowsOf(command).includes(row)).map(({ name }) => `\`${name}\``);
 }
 
-function rowsOf({ flags }: Command): string[] {
+function rowsOf({ flags }: CliCommand): string[] {
   return flags.filter(({ hidden }) => hidden !== true).map(rowOf);
 }
 

@@ -1,13 +1,13 @@
-import { type Entry, EntryType } from '#core/engines/raft/log/entry';
+import { EntryType, type LogEntry } from '#core/engines/raft/log/entry';
 import { MemoryStorage } from '#core/engines/raft/log/memory-storage';
-import type { Snapshot } from '#core/engines/raft/log/snapshot';
+import type { RaftSnapshot } from '#core/engines/raft/log/snapshot';
 import type { HardState } from '#core/engines/raft/log/storage';
 
 /** What is to be written together. */
 export interface Write {
   readonly hardState: HardState | null;
-  readonly entries: readonly Entry[];
-  readonly snapshot: Snapshot | null;
+  readonly entries: readonly LogEntry[];
+  readonly snapshot: RaftSnapshot | null;
   /** A commit index alone is written without waiting for the disk, and may be gone after a crash. */
   readonly mustSync: boolean;
   readonly done: () => void;
@@ -21,11 +21,11 @@ export class Disk extends MemoryStorage {
   private syncedCommit = 0;
 
   /** `newest` makes a snapshot of the state machine; null where it cannot be had just now. */
-  constructor(private readonly newest: () => Snapshot | null) {
+  constructor(private readonly newest: () => RaftSnapshot | null) {
     super();
   }
 
-  override snapshot(): Snapshot | null {
+  override snapshot(): RaftSnapshot | null {
     return this.newest();
   }
 

@@ -1,5 +1,5 @@
 import { type RandomStream, randomStream } from '#core/base/random';
-import type { Settings } from '#core/engines/raft/settings';
+import type { RaftSettings } from '#core/engines/raft/settings';
 import { tikvSettings } from '#core/engines/raft/settings';
 import { type Action, type ActionKind, type Scenario, tickTime, type Weather } from './scenario';
 
@@ -105,7 +105,7 @@ export function drawWeather(random: RandomStream): Weather {
   };
 }
 
-function drawEtcd(random: RandomStream, electionTicks: number): Partial<Settings> {
+function drawEtcd(random: RandomStream, electionTicks: number): Partial<RaftSettings> {
   const chance = (percent: number) => random.below(100) < percent;
   const maxBytesPerMessage = chance(40) ? 1 + random.below(60) : Number.POSITIVE_INFINITY;
   return {
@@ -125,7 +125,7 @@ function drawEtcd(random: RandomStream, electionTicks: number): Partial<Settings
   };
 }
 
-function drawTikv(random: RandomStream): Partial<Settings> {
+function drawTikv(random: RandomStream): Partial<RaftSettings> {
   const chance = (percent: number) => random.below(100) < percent;
   return {
     asyncStorageWrites: chance(70),

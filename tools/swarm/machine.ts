@@ -1,6 +1,6 @@
 /** The application's state machine: a few registers, a chain of all that was applied, and the membership. */
 
-import type { Entry } from '#core/engines/raft/log/entry';
+import type { LogEntry } from '#core/engines/raft/log/entry';
 import type { ConfState } from '#core/engines/raft/membership/configuration';
 import type { Value } from './linearizable';
 
@@ -27,12 +27,12 @@ export function firstState(index: number, term: number, membership: ConfState): 
   return { index, term, values: Array.from({ length: registers }, () => null), chain: index, membership };
 }
 
-export function commandOf({ data }: Entry): Command | undefined {
+export function commandOf({ data }: LogEntry): Command | undefined {
   return data === null ? undefined : (data as Command);
 }
 
 /** The next state; `membership` is what the change of the entry, if it is one, has led to. */
-export function applyEntry(state: MachineState, entry: Entry, membership: ConfState): MachineState {
+export function applyEntry(state: MachineState, entry: LogEntry, membership: ConfState): MachineState {
   const { index, term } = entry;
   const command = commandOf(entry);
   const chain = mix(mix(state.chain, term), command?.operation ?? 0);

@@ -1,14 +1,14 @@
 import { type RandomStream, randomStream } from '#core/base/random';
 import { readIndex } from '#core/engines/raft/commands';
 import { createNode } from '#core/engines/raft/create';
-import type { Entry } from '#core/engines/raft/log/entry';
-import type { Snapshot } from '#core/engines/raft/log/snapshot';
+import type { LogEntry } from '#core/engines/raft/log/entry';
+import type { RaftSnapshot } from '#core/engines/raft/log/snapshot';
 import { sameConfState } from '#core/engines/raft/membership/configuration';
-import { isLocalThread, type Message, MessageType } from '#core/engines/raft/message';
+import { isLocalThread, MessageType, type RaftMessage } from '#core/engines/raft/message';
 import type { RaftNode } from '#core/engines/raft/node';
 import { advance, hasReady, type Ready, takeReady } from '#core/engines/raft/ready';
 import { applyConfChange } from '#core/engines/raft/reconfigure';
-import type { Settings } from '#core/engines/raft/settings';
+import type { RaftSettings } from '#core/engines/raft/settings';
 import { step } from '#core/engines/raft/step';
 import { StepResult } from '#core/engines/raft/step-result';
 import { tick } from '#core/engines/raft/tick';
@@ -39,7 +39,7 @@ export interface Surroundings {
   readonly lease: number;
   readonly hibernates: boolean;
   sendExtra(extra: ExtraMessage): void;
-  send(message: Message): void;
+  send(message: RaftMessage): void;
   elected(member: Member): void;
   later(delay: number, task: () => void): void;
   trace(line: () => string): void;
@@ -74,7 +74,7 @@ export class Member {
   private startedAt = Number.NEGATIVE_INFINITY;
   private busy = false;
   private readonly writes: WriteQueue;
-  private applies: Message[] = [];
+  private applies: RaftMessage[] = [];
   private readonly chance: RandomStream;
   /** Commands that were proposed here. */
   private calls = new Map<number, Call>();
@@ -82,7 +82,7 @@ export class Member {
 
   constructor(
     readonly id: number,
-    readonly settings: Settings,
+    readonly settings: RaftSettings,
     readonly period: number,
     private readonly world: Surroundings,
   ) {
@@ -189,7 +189,7 @@ export class Member {
     this.afterStep(node);
   }
 
-  receive(message: Message): void {
+  receive(message: RaftMessage): void {
     const { node } = this;
     if (node === null) return;
     const since = this.clock - this.startedAt;
@@ -314,12 +314,12 @@ export class Member {
     this.pump();
   }
 
-  private send(message: Message): void {
+  private send(message: RaftMessage): void {
     if (message.type === MessageType.TimeoutNow) this.keeper.lease.suspect(this.clock);
     this.world.send(message);
   }
 
-  private route(message: Message): void {
+  private route(message: RaftMessage): void {
     if (!isLocalThread(message.to)) {
       this.send(message);
       return;
@@ -338,7 +338,7 @@ export class Member {
     this.writes.push({ hardState, entries, snapshot, mustSync, done }, 1 + this.drawDelay());
   }
 
-  private answerAll(responses: readonly Message[]): void {
+  private answerAll(responses: readonly RaftMessage[]): void {
     const { node } = this;
     for (const response of responses) {
       if (response.to !== this.id) {
@@ -379,7 +379,7 @@ export class Member {
     });
   }
 
-  private apply(node: RaftNode, entries: readonly Entry[]): void {
+  private apply(node: RaftNode, entries: readonly LogEntry[]): void {
     for (const entry of entries) {
       // A snapshot may have come meanwhile, that holds what this entry did.
       if (entry.index <= this.machine.index) continue;
@@ -399,7 +399,7 @@ export class Member {
     this.serveReads();
   }
 
-  private changeMembership(node: RaftNode, { index, change }: Entry): MachineState['membership'] {
+  private changeMembership(node: RaftNode, { index, change }: LogEntry): MachineState['membership'] {
     const { membership } = this.machine;
     if (change === null) return membership;
     const expected = after(membership, change);
@@ -441,7 +441,7 @@ export class Member {
     disk.compact(index);
   }
 
-  private makeSnapshot(): Snapshot | null {
+  private makeSnapshot(): RaftSnapshot | null {
     const { machine, node } = this;
     if (node === null || this.chance.below(8) === 0) return null;
     const { index, term, membership } = machine;

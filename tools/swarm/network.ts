@@ -1,6 +1,6 @@
 import { groupBy } from '#core/base/collections/maps';
 import { type RandomStream, randomStream } from '#core/base/random';
-import { type Message, MessageType } from '#core/engines/raft/message';
+import { MessageType, type RaftMessage } from '#core/engines/raft/message';
 import type { Weather } from './scenario';
 
 /** One copy of a message, and when it arrives. */
@@ -23,7 +23,7 @@ export class Network {
   heals = 0;
   private calmed = false;
   /** The delays of the appends that are about to leave in a burst. */
-  private readonly bursts = new Map<Message, number>();
+  private readonly bursts = new Map<RaftMessage, number>();
 
   constructor(
     seed: number,
@@ -66,7 +66,7 @@ export class Network {
    * every append is rejected, and each late acknowledgement between two rejections has the whole window sent again.
    * Sources: etcd-io/etcd rafthttp/peer.go, pick; etcd-io/raft tracker/progress.go, MaybeDecrTo.
    */
-  announce(messages: readonly Message[]): void {
+  announce(messages: readonly RaftMessage[]): void {
     if (messages.length <= shuffledMost) return;
     const appends = messages.filter(({ type }) => type === MessageType.App);
     for (const burst of groupBy(appends, ({ to }) => to).values()) {
@@ -76,7 +76,7 @@ export class Network {
     }
   }
 
-  send(message: Message): readonly Delivery[] {
+  send(message: RaftMessage): readonly Delivery[] {
     const { from, to, type } = message;
     const shared = this.bursts.get(message);
     this.bursts.delete(message);

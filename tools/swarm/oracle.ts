@@ -1,10 +1,10 @@
-import { type Entry, EntryType } from '#core/engines/raft/log/entry';
+import { EntryType, type LogEntry } from '#core/engines/raft/log/entry';
 import type { ConfState } from '#core/engines/raft/membership/configuration';
 import { sameConfState } from '#core/engines/raft/membership/configuration';
-import { type Message, MessageType, none } from '#core/engines/raft/message';
+import { MessageType, none, type RaftMessage } from '#core/engines/raft/message';
 import type { RaftNode } from '#core/engines/raft/node';
 import type { Ready } from '#core/engines/raft/ready';
-import { Role } from '#core/engines/raft/role';
+import { RaftRole } from '#core/engines/raft/role';
 import type { Disk } from './disk';
 import type { MachineState } from './machine';
 import { decides, writeMembership } from './membership';
@@ -15,7 +15,7 @@ interface Seen {
   node: RaftNode;
   term: number;
   vote: number;
-  role: Role;
+  role: RaftRole;
   committed: number;
   applied: number;
 }
@@ -29,7 +29,7 @@ interface Committed {
 
 /** An entry that is in somebody's log, and the term of the one before it. */
 interface Known {
-  readonly entry: Entry;
+  readonly entry: LogEntry;
   readonly before: number;
 }
 
@@ -44,7 +44,7 @@ export class Oracle {
   private readonly votes = new Map<number, Map<number, number>>();
   private readonly entries = new Map<string, Known>();
   private readonly committed: (Committed | undefined)[] = [];
-  private readonly handedOver = new WeakSet<Message>();
+  private readonly handedOver = new WeakSet<RaftMessage>();
   private readonly applied: (MachineState | undefined)[] = [];
 
   /** The group begins with everything up to `first` applied. */
@@ -87,8 +87,8 @@ export class Oracle {
     if (role !== seen.role || term !== seen.term) this.watchRole(node, seen);
     if (committed > seen.committed) this.watchCommit(node, seen.committed);
     if (
-      seen.role === Role.Follower &&
-      role === Role.PreCandidate &&
+      seen.role === RaftRole.Follower &&
+      role === RaftRole.PreCandidate &&
       (term !== seen.term || vote !== seen.vote)
     ) {
       fail('pre-votes change nothing', `${id} asked for pre-votes and changed its term or vote`);
@@ -98,7 +98,7 @@ export class Oracle {
 
   private watchRole(node: RaftNode, seen: Seen): void {
     const { id, term, role, log } = node;
-    if (role === Role.Candidate || role === Role.PreCandidate) {
+    if (role === RaftRole.Candidate || role === RaftRole.PreCandidate) {
       if (log.hasConfChange(log.applied, log.committed)) {
         fail('no campaign before a known membership change is applied', `${id} campaigns in term ${term}`);
       }
@@ -106,7 +106,8 @@ export class Oracle {
         fail('learners do not campaign', `${id} campaigns in term ${term} and is no voter`);
       }
     }
-    if (role === Role.Leader && (seen.role !== Role.Leader || seen.term !== term)) this.watchElection(node);
+    if (role === RaftRole.Leader && (seen.role !== RaftRole.Leader || seen.term !== term))
+      this.watchElection(node);
   }
 
   private watchElection(node: RaftNode): void {
@@ -141,7 +142,7 @@ export class Oracle {
       const entryTerm = log.termAt(index);
       const known = this.committed[index];
       if (known === undefined) {
-        if (role !== Role.Leader) {
+        if (role !== RaftRole.Leader) {
           fail('commit by a quorum', `${id} commits ${index} before any leader has`);
         }
         this.committed[index] = { term: entryTerm, by: term };
@@ -153,7 +154,7 @@ export class Oracle {
         );
       }
     }
-    if (role === Role.Leader) this.watchQuorum(node, committed);
+    if (role === RaftRole.Leader) this.watchQuorum(node, committed);
   }
 
   /** What a leader commits is on the disks of those who decide. */
@@ -208,8 +209,9 @@ export class Oracle {
   }
 
   /** Where writes are asynchronous, only what is durable is applied; raft-rs lets a leader apply ahead of its disk. */
-  private watchDurable({ id, role, settings }: RaftNode, entries: readonly Entry[]): void {
-    if (!settings.asyncStorageWrites || (role === Role.Leader && settings.maxApplyUnpersisted > 0)) return;
+  private watchDurable({ id, role, settings }: RaftNode, entries: readonly LogEntry[]): void {
+    if (!settings.asyncStorageWrites || (role === RaftRole.Leader && settings.maxApplyUnpersisted > 0))
+      return;
     const disk = this.disks.get(id);
     for (const { index, term } of entries) {
       if (disk?.holds(index, term) !== true)
@@ -219,7 +221,7 @@ export class Oracle {
 
   private watchChanges(node: RaftNode): void {
     const { id, log, role } = node;
-    const from = role === Role.Leader ? log.applied : log.committed;
+    const from = role === RaftRole.Leader ? log.applied : log.committed;
     let changes = 0;
     for (let index = Math.max(from + 1, log.firstIndex); index <= log.lastIndex; index++) {
       const known = this.entries.get(`${index} ${log.termAt(index)}`);
@@ -229,7 +231,7 @@ export class Oracle {
   }
 
   /** A message leaves: what it promises must be on the sender's disk. */
-  watchSent(message: Message): void {
+  watchSent(message: RaftMessage): void {
     const { type, from, to, term, index, reject } = message;
     const disk = this.disks.get(from);
     if (disk === undefined || reject) return;

@@ -1,5 +1,5 @@
 /** What is played: a group, its settings, a network, and everything that happens to it. All of it follows from a seed. */
-import type { Settings } from '#core/engines/raft/settings';
+import type { RaftSettings } from '#core/engines/raft/settings';
 
 /** What can happen; how each is read from its three numbers is in `perform.ts`. */
 export type ActionKind =
@@ -46,7 +46,7 @@ export interface Scenario {
   readonly seed: number;
   readonly profile: 'etcd' | 'tikv';
   /** What differs from the profile. */
-  readonly settings: Partial<Settings>;
+  readonly settings: Partial<RaftSettings>;
   readonly voters: number;
   readonly learners: number;
   /** Nodes that run and belong to no group yet. */

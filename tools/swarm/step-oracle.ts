@@ -1,11 +1,11 @@
-import { campaignTransfer, type Message, MessageType } from '#core/engines/raft/message';
+import { campaignTransfer, MessageType, type RaftMessage } from '#core/engines/raft/message';
 import type { RaftNode } from '#core/engines/raft/node';
 import type { StepResult } from '#core/engines/raft/step-result';
 import { StepResult as Result } from '#core/engines/raft/step-result';
 import { fail } from './oracle';
 
 /** What one message must not do to a node, whatever else it does. */
-export function watchStep(node: RaftNode, message: Message, run: () => StepResult): void {
+export function watchStep(node: RaftNode, message: RaftMessage, run: () => StepResult): void {
   const { type, from, term: asked, context } = message;
   const { id, term, vote, lead, electionElapsed, settings } = node;
   const isVote = type === MessageType.Vote || type === MessageType.PreVote;

@@ -1,9 +1,9 @@
 import { randomStream } from '#core/base/random';
 import { TimeQueue } from '#core/engines/elections/time-queue';
 import { propose, reportSnapshot } from '#core/engines/raft/commands';
-import { type Message, MessageType, newMessage } from '#core/engines/raft/message';
+import { MessageType, newMessage, type RaftMessage } from '#core/engines/raft/message';
 import type { RaftNode } from '#core/engines/raft/node';
-import { etcdSettings, type Settings, tikvSettings } from '#core/engines/raft/settings';
+import { etcdSettings, type RaftSettings, tikvSettings } from '#core/engines/raft/settings';
 import type { ExtraMessage } from '#core/engines/raft/tikv/peer';
 import { write } from './deeds';
 import { History } from './history';
@@ -24,7 +24,7 @@ const first = { index: 10, term: 1 };
  * hopeless campaign restarts the timers of all nodes. If only one node can win and its clock is the slowest, it is
  * the first to campaign in about one round of 25.
  */
-const patienceOf = ({ preVote }: Settings) => (preVote ? 40 : 400);
+const patienceOf = ({ preVote }: RaftSettings) => (preVote ? 40 : 400);
 
 /** Steps of a run: some fifty times as many as there are in one. */
 const maxSteps = 200_000;
@@ -56,7 +56,7 @@ export class World implements Surroundings {
   /** Until then, clients turn to who is elected at once. */
   contestUntil = 0;
   /** The last messages that may come again. */
-  readonly sent: Message[] = [];
+  readonly sent: RaftMessage[] = [];
   private readonly queue = new TimeQueue();
   private readonly tasks = new Map<number, () => void>();
   private scheduled = 0;
@@ -152,7 +152,7 @@ export class World implements Surroundings {
     }
   }
 
-  send(message: Message): void {
+  send(message: RaftMessage): void {
     this.oracle.watchSent(message);
     const receiver = this.member(message.to);
     if (receiver === undefined) return;
@@ -171,7 +171,7 @@ export class World implements Surroundings {
   }
 
   /** Who votes at the wish of a leader that hands over breaks its lease, so that such a wish must not come too late. */
-  private remember(message: Message): void {
+  private remember(message: RaftMessage): void {
     const { type } = message;
     if (type === MessageType.Prop || type === MessageType.TimeoutNow || type === MessageType.Vote) return;
     this.sent.push(message);
@@ -179,12 +179,12 @@ export class World implements Surroundings {
   }
 
   /** One of the messages of a type, or of any type, that were sent. */
-  sentBefore(type: MessageType | undefined, number: number): Message | undefined {
+  sentBefore(type: MessageType | undefined, number: number): RaftMessage | undefined {
     const messages = type === undefined ? this.sent : this.sent.filter((message) => message.type === type);
     return messages[number % messages.length];
   }
 
-  private deliver(receiver: Member, message: Message): void {
+  private deliver(receiver: Member, message: RaftMessage): void {
     this.trace(() => writeMessage(message));
     if (message.type === MessageType.Snap) {
       this.snapshots++;
@@ -193,13 +193,13 @@ export class World implements Surroundings {
     receiver.receive(message);
   }
 
-  private lose(message: Message): void {
+  private lose(message: RaftMessage): void {
     this.trace(() => `lost: ${writeMessage(message)}`);
     if (message.type === MessageType.Snap) this.reportLater(message, false);
   }
 
   /** Snapshots go by a connection of their own, so that the sender learns how it ended. */
-  private reportLater({ from, to }: Message, succeeded: boolean): void {
+  private reportLater({ from, to }: RaftMessage, succeeded: boolean): void {
     this.later(tickTime / 2, () => this.member(from)?.command((node) => reportSnapshot(node, to, succeeded)));
   }
 
@@ -313,7 +313,7 @@ export class World implements Surroundings {
  * The longest lease that the clocks allow: an election timeout less one tick by the slowest clock, which the leader
  * measures by the fastest.
  */
-function leaseOf({ electionTicks }: Settings, periods: readonly number[]): number {
+function leaseOf({ electionTicks }: RaftSettings, periods: readonly number[]): number {
   const shortest = Math.min(...periods);
   const longest = Math.max(...periods);
   return Math.floor(((electionTicks - 1) * tickTime * shortest) / longest);

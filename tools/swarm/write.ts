@@ -1,9 +1,9 @@
 /** Messages and schedules in words, for traces. */
-import { isLocalThread, type Message, MessageType } from '#core/engines/raft/message';
+import { isLocalThread, MessageType, type RaftMessage } from '#core/engines/raft/message';
 import type { Action, Scenario } from './scenario';
 import { nodesOf, tickTime } from './scenario';
 
-export function writeMessage(message: Message): string {
+export function writeMessage(message: RaftMessage): string {
   const { type, from, to, term, index, logTerm, commit, reject, entries, snapshot, context } = message;
   const parts = [`${from} to ${isLocalThread(to) ? 'disk' : to}: ${MessageType[type]} term ${term}`];
   if (index > 0 || logTerm > 0) parts.push(`at ${index} of ${logTerm}`);

@@ -5,7 +5,7 @@
 
 export { abbreviatedList } from '../base/messages/name-lists';
 export { statusAdvice, statusFile } from './actions/measuring/status-command';
-export { type Phrase, phrasesOf } from './change/difference/phrases';
+export { type DifferencePhrase, phrasesOf } from './change/difference/phrases';
 export { bearingValues } from './conditions/ignored';
 export { isAboutAbsentNodes } from './judge/outage-first';
 export { defaultStopMs } from './maintenance/stops';

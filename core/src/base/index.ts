@@ -25,12 +25,12 @@ export {
 } from './messages/catalogues';
 export { codeSpan, escapeMarkdown } from './messages/markdown';
 export {
-  type Arguments,
   composed,
   formatIn,
   isEnglish,
   type Language,
   type Message,
+  type MessageArguments,
   message,
   render,
   type Template,
@@ -51,7 +51,7 @@ export { isBinary } from './text/binary';
 export { changeBetween, checkEdits, type FileChange } from './text/edit/checked-edits';
 export { parseTomlText } from './text/toml/toml';
 export { limits } from './text/tree/limits';
-export { LineIndex, type Position, type Range } from './text/tree/lines';
+export { LineIndex, type Position, type TextRange } from './text/tree/lines';
 export { chunkedText, type LongText } from './text/tree/long-text';
 export type { Directive, Pair, ParsedFile, Place } from './text/tree/node';
 export { absolute } from './text/tree/place';

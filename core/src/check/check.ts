@@ -7,7 +7,7 @@ import { fingerprint } from '../base/findings/fingerprint';
 import { wholePlaceOf } from '../base/findings/underline';
 import { writesSecret } from '../base/findings/without-secrets';
 import { render } from '../base/messages/message';
-import type { Range } from '../base/text/tree/lines';
+import type { TextRange } from '../base/text/tree/lines';
 import type { Place } from '../base/text/tree/node';
 import { absolute } from '../base/text/tree/place';
 import type { CheckedFile, CheckResult, FindingResult, FixResult } from '../model/results/check-result';
@@ -130,7 +130,7 @@ export function toFixResult({ title, safe, edits }: Fix, analysis: Analysis): Fi
 }
 
 /** Returns the line and column range of a place in the current text of its file. */
-export function rangeOf(place: Place, analysis: Analysis): Range {
+export function rangeOf(place: Place, analysis: Analysis): TextRange {
   const { from, to } = absolute(place);
   const lines = analysis.lines.get(place.block.path);
   const fileStart = { line: 0, character: 0 };

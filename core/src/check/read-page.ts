@@ -4,7 +4,7 @@
  */
 import type { Described } from '../base/findings/described';
 
-export interface Example {
+export interface RuleExample {
   /** The name of the main file, which has a wrong and a right version. */
   readonly path: string;
   /** The whole text of the main file with the fault. `good` is the text without the fault. */
@@ -17,7 +17,7 @@ export interface Example {
 export interface RulePage extends Described {
   /** What happens if the fault stays, as Markdown. The first paragraph can stand alone. */
   readonly why: string;
-  readonly example: Example;
+  readonly example: RuleExample;
   /** A command or a SQL statement that shows the fault on a running cluster. */
   readonly liveCheck: CodeBlock | undefined;
   /** The documents, source files or threads that the rule is based on. */

@@ -22,7 +22,11 @@ import type { Scenario } from '../input/formats/scenario/scenario';
 import { schemaError } from '../input/formats/schema/messages';
 import { joinScaleOut } from '../input/formats/tiup/scale-out';
 import { describeCluster } from '../model/description/describe';
-import { type ScenarioContext, scenarioScript, type Target } from '../simulator/simulation/script/scenario';
+import {
+  type ScenarioContext,
+  scenarioScript,
+  type TargetTopology,
+} from '../simulator/simulation/script/scenario';
 import type { Script } from '../simulator/simulation/script/script';
 import type { InputFile } from '../workspace/files';
 import { resolvePath } from '../workspace/paths';
@@ -131,7 +135,7 @@ function resolveScenario(
   if (tooLarge.length > 0) return { findings: tooLarge };
   // An operation such as a scale-out may name a second topology file. `targets` maps each such file to the cluster
   // after the operation.
-  const targets = new Map<string, Target>();
+  const targets = new Map<string, TargetTopology>();
   for (const event of scenario.events) {
     if (event.kind !== 'do' || event.topology === undefined) continue;
     const path = resolvePath(file.path, event.topology.value);
@@ -167,7 +171,7 @@ function clusterIn({ clusters }: Workspace, path: string): Cluster | undefined {
  * Returns the cluster that results from applying the topology file at `path` to `base`. The file either adds nodes to
  * `base` or describes the whole cluster. If the file has no plan of its own, the plan of `base` is used.
  */
-function targetOf(workspace: Workspace, base: Cluster, path: string): Target | undefined {
+function targetOf(workspace: Workspace, base: Cluster, path: string): TargetTopology | undefined {
   const file = workspace.files.find((candidate) => candidate.path === path);
   const [fileCluster] = file?.read.clusters ?? [];
   if (

@@ -1,7 +1,7 @@
 /** Recognizes the findings that are false alarms because the file still has template expressions or placeholders. */
 
 import type { Finding } from '../base/findings/finding';
-import type { Arguments } from '../base/messages/message';
+import type { MessageArguments } from '../base/messages/message';
 import { absolute } from '../base/text/tree/place';
 import { isAddressPlaceholder } from '../base/text/yaml/address-placeholder';
 import { hasTemplateControlFlow, isTemplate } from '../base/text/yaml/templates';
@@ -54,7 +54,7 @@ function dependsOnPlaceholder({ code, at, message: { args } }: Finding): boolean
 }
 
 /** Returns whether an argument of a message, or of a nested message, contains a template expression. */
-function mentionsTemplateExpression(args: Arguments): boolean {
+function mentionsTemplateExpression(args: MessageArguments): boolean {
   return Object.values(args).some((value) =>
     typeof value === 'object' ? mentionsTemplateExpression(value.args) : isTemplate(String(value)),
   );

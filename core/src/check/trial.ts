@@ -3,7 +3,7 @@
 import { once } from '../base/collections/remembered';
 import { describeCluster } from '../model/description/describe';
 import { rulesWithErrors } from '../rules/catalogue';
-import type { Trial } from '../rules/context';
+import type { EditTrial } from '../rules/context';
 import { runRulesOn } from '../rules/run';
 import { filesAbout } from '../workspace/files-about';
 import { changesOf, type OpenedCluster, type Proposal, withChanges } from '../workspace/proposal/proposal';
@@ -12,7 +12,7 @@ import { changesOf, type OpenedCluster, type Proposal, withChanges } from '../wo
  * Returns a function that runs a trial on a proposal, and describes the resulting cluster. That function returns
  * undefined if the edits fail or add an error. `proposalToTry` is called at the first trial.
  */
-export function trialOf(proposalToTry: () => Proposal): Trial {
+export function trialOf(proposalToTry: () => Proposal): EditTrial {
   const start = once(proposalToTry);
   const errorsBefore = once(() => new Set(errorsOf(start())));
   return (edits) => {

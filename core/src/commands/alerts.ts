@@ -3,7 +3,7 @@
 import { shellWord } from '../answers/actions/shell';
 import { type AlertOptions, alertsOf } from '../answers/alerts/alerts';
 import { readMatchers } from '../answers/alerts/matchers';
-import { type Selection, selectionOf } from '../answers/alerts/selection';
+import { type AlertSelection, selectionOf } from '../answers/alerts/selection';
 import { ignoredId } from '../answers/conditions/ignored';
 import { groupBy } from '../base/collections/maps';
 import { message, render, tr } from '../base/messages/message';
@@ -66,7 +66,7 @@ export function alertsOn(workspace: Workspace, cluster: Cluster, options: Option
 function commandsFor(
   workspace: Workspace,
   cluster: Cluster,
-  { monitoredName }: Selection,
+  { monitoredName }: AlertSelection,
   options: Options,
 ): AlertOptions['commands'] {
   const { folder = folderOf(cluster.path), selector = [], set = [] } = options;

@@ -4,7 +4,7 @@
  */
 
 import type { Checker } from '../answers/change/judge/files';
-import type { Side, Sides } from '../answers/change/sides';
+import type { ChangeSide, Sides } from '../answers/change/sides';
 import type { Cluster } from '../input/cluster/cluster';
 import { catalogue } from '../rules/catalogue';
 import { runRulesOn } from '../rules/run';
@@ -58,8 +58,9 @@ export function checkerOf({ today, wanted }: Sides): Checker {
  * Adds the hardware from the plans. The machines that stay get it from the wanted plan, and the machines that are
  * removed get it from today's plan.
  */
-function withPlannedHardware(cluster: Cluster, today: Side, wanted: Side): Cluster {
-  const withPlanOf = ({ plan }: Side) => (plan === undefined ? cluster : withPlanApplied(cluster, plan));
+function withPlannedHardware(cluster: Cluster, today: ChangeSide, wanted: ChangeSide): Cluster {
+  const withPlanOf = ({ plan }: ChangeSide) =>
+    plan === undefined ? cluster : withPlanApplied(cluster, plan);
   const [withTodaysPlan, withWantedPlan] = [withPlanOf(today), withPlanOf(wanted)];
   const stayingHosts = new Set(wanted.cluster.instances.map(({ host }) => host?.value));
   const instances = withWantedPlan.instances.map((one, index) =>

@@ -7,7 +7,7 @@
 import { findingsBeside } from '../answers/change/judge/files';
 import { type ChangeRequest, planningChange } from '../answers/change/plan';
 import type { Phase, RefusalKind } from '../answers/change/runbook';
-import type { Side, Sides } from '../answers/change/sides';
+import type { ChangeSide, Sides } from '../answers/change/sides';
 import { figureDaysOf } from '../answers/conditions/figure-days';
 import { withIgnored } from '../answers/conditions/ignored';
 import { withUnread } from '../answers/conditions/unread';
@@ -293,7 +293,7 @@ function renamedPod({ instances, kubernetes }: Cluster, other: Cluster): string 
  */
 function newErrorReporter(today: OpenedCluster, wanted: OpenedCluster, sides: Sides): Phase {
   // The rules run without the plan file, because its `observed` values apply only to today's nodes.
-  const seriousFindingsOf = ({ workspace }: OpenedCluster, { cluster }: Side) =>
+  const seriousFindingsOf = ({ workspace }: OpenedCluster, { cluster }: ChangeSide) =>
     [
       ...workspace.files
         .filter(({ path, read }) => filesOf(cluster).includes(path) || (read.sql ?? read.rules) !== undefined)

@@ -4,7 +4,7 @@ import { unreadForSafety } from '../answers/conditions/unread';
 import { asStated } from '../answers/size/schedule/expected';
 import { type SafetyRequest, safetyQuestion } from '../answers/survive/question';
 import { withDoubt } from '../answers/survive/safety';
-import { type SurviveOptions, surviving } from '../answers/survive/survive';
+import { type SurvivalOptions, surviving } from '../answers/survive/survive';
 import { withFields } from '../base/collections/lazy-fields';
 import { type Message, message, tr } from '../base/messages/message';
 import { rendered } from '../base/messages/rendered';
@@ -36,7 +36,7 @@ const messages = {
   patches: tr('its Kustomize patches are not applied'),
 };
 
-type Options = SurviveOptions & SafetyRequest & AnswerOptions;
+type Options = SurvivalOptions & SafetyRequest & AnswerOptions;
 
 /** Runs the library's `survive`: which failures one cluster survives. Returns a problem for unusable input. */
 export function survive(files: readonly InputFile[], options: Options): Result<SurviveResult> {

@@ -20,7 +20,7 @@ export { topologyHover } from './hover/hover';
 export { type Hover, planOrScenarioHover } from './hover/own-files';
 export { figurePassages, memoryHover } from './hover/sizing';
 export { storeRestrictions } from './hover/store-restrictions';
-export { type Derivation, derivationOf } from './hover/survival-derivation';
+export { derivationOf, type SurvivalDerivation } from './hover/survival-derivation';
 export { variableParagraphs } from './hover/variable';
 export { answerEffect } from './lenses/answer-effect';
 export { heldDataTitle } from './lenses/holds';

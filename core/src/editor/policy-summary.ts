@@ -3,7 +3,7 @@
 import { ruleWords } from '../answers/judge/rule-text';
 import { spareMembers } from '../base/facts/majority';
 import { type Language, type Message, message, render, tr } from '../base/messages/message';
-import { peerRoleOf, type Rule } from '../engines/placement/model/rule';
+import { type PdRule, peerRoleOf } from '../engines/placement/model/rule';
 import type { PlacementPolicy } from '../input/cluster/placement';
 
 const messages = {
@@ -30,7 +30,7 @@ export function policySummary(policy: PlacementPolicy, language: Language): read
   return lines.map((line) => render(line, language));
 }
 
-function countPeers(rules: readonly Rule[], role: 'voter' | 'learner'): number {
+function countPeers(rules: readonly PdRule[], role: 'voter' | 'learner'): number {
   return rules.reduce((total, rule) => total + (peerRoleOf(rule.role) === role ? rule.count : 0), 0);
 }
 
@@ -38,7 +38,7 @@ function countPeers(rules: readonly Rule[], role: 'voter' | 'learner'): number {
  * Says for each location in the constraints whether the quorum survives the loss of that location. The answer follows
  * from the minimum and maximum number of voters that the location can hold.
  */
-function lossVerdicts(rules: readonly Rule[], voters: number): Message[] {
+function lossVerdicts(rules: readonly PdRule[], voters: number): Message[] {
   const tolerableLosses = spareMembers(voters);
   const voterRules = rules.filter(({ role }) => role !== 'learner');
   const locations = new Map<string, { readonly key: string; readonly value: string }>();
@@ -59,7 +59,7 @@ function lossVerdicts(rules: readonly Rule[], voters: number): Message[] {
 
 /** Returns the minimum and maximum number of voters that a rule puts on stores with the label `key=value`. */
 function votersInLocation(
-  { count, labelConstraints }: Rule,
+  { count, labelConstraints }: PdRule,
   key: string,
   value: string,
 ): { low: number; high: number } {

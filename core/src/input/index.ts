@@ -3,11 +3,11 @@
  * configuration keys.
  */
 
-export type { Cluster, DocumentKind, Instance, Replication, Section } from './cluster/cluster';
+export type { Cluster, DocumentKind, FileSection, Instance, Replication } from './cluster/cluster';
 export { clusterId } from './cluster/cluster-id';
 export { filesOf, isDescribedIn, isIn } from './cluster/described-in';
 export { isMachineLevel, rankOf } from './cluster/level-names';
-export type { Origin, Sourced } from './cluster/source';
+export type { Sourced, ValueOrigin } from './cluster/source';
 export { standInsOf } from './cluster/stand-ins';
 export { type NamedSetting, settingsNamed, similarSetting } from './config/find-key';
 export { configHelp } from './config/help';
@@ -47,7 +47,7 @@ export { isNamedAfterServer, isTemplateName, mayBeOurs } from './formats/sniff';
 export { looksLikeHistory } from './import/history/csv/layout';
 export { type DateOrder, dateOrders, historyPath, maxHistoryBytes } from './import/history/history';
 export { adviceForOtherForm, adviceForUnreadableFile } from './import/instead';
-export type { ImportedDump, ImportResult, Inventory } from './import/inventory';
+export type { ImportedDump, Inventory, InventoryResult } from './import/inventory';
 export { isKubectlOutput } from './import/kubectl/detect';
 export { asPartial, type MeasureOptions, measureCluster } from './import/prometheus/measure';
 export { fitsQuery, queryPath, readReply } from './import/prometheus/query';

@@ -73,7 +73,7 @@ export { troubleKindOf } from './results/proposal/option-trouble';
 export type { Saving } from './results/proposal/saving';
 export {
   chosenRemedy,
-  type Purchase,
+  type PurchaseLine,
   type Remedy,
   type RemedyKind,
   remedyKinds,
@@ -107,7 +107,13 @@ export { dateAfter, deadlineName, dueText, monthName } from './results/size/date
 export { figureDaysText } from './results/size/figure-days';
 export type { MachineMemory, MemoryRow } from './results/size/memory-rows';
 export type { LimitStep, PurchasePlan, UseChart } from './results/size/purchase-plan';
-export type { Figure, Holding, LimitCurve, QuickSizeResult, SizeResult } from './results/size-result';
+export type {
+  CapacityStatement,
+  Figure,
+  LimitCurve,
+  QuickSizeResult,
+  SizeResult,
+} from './results/size-result';
 export { recoveryOf } from './results/state';
 export { remarksOf, warningsBesideRemarks } from './results/statements/remark';
 export { fromRemarkedJson, toRemarkedJson } from './results/statements/transport';

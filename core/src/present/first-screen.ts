@@ -20,7 +20,7 @@ const parts = Object.keys(limits) as Part[];
 const ranks: readonly Rank[] = ['vital', 'main', 'detail'];
 const statuses = ['failed', 'warning', 'unknown', undefined, 'ok'] as const;
 
-export interface Choice {
+export interface ChosenStatements {
   /** All statements, in the order of a screen. */
   readonly ordered: readonly Statement[];
   readonly shown: ReadonlySet<Statement>;
@@ -31,7 +31,7 @@ export interface Choice {
 const rankOf = ({ rank = 'detail' }: Statement) => ranks.indexOf(rank);
 
 /** Returns what a first screen shows of a summary. */
-export function chooseStatements({ statements, settled = [] }: Summary): Choice {
+export function chooseStatements({ statements, settled = [] }: Summary): ChosenStatements {
   const ordered = parts.flatMap((part) =>
     inOrder(
       statements.filter((one) => one.part === part),

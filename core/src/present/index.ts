@@ -21,10 +21,10 @@ export { sarif } from './sarif';
 export {
   asSentence,
   composeScreen,
-  type Line,
   markedText,
   reasonOf,
   type Screen,
+  type ScreenLine,
   stepNumbers,
   type TitledPart,
 } from './screen';

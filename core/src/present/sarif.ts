@@ -1,7 +1,7 @@
 /** Converts the findings of the `check` command to SARIF, the format that code scanning services read. */
 
 import type { Severity } from '../base/findings/finding';
-import type { Range } from '../base/text/tree/lines';
+import type { TextRange } from '../base/text/tree/lines';
 import type { CheckResult, FindingResult, FixResult } from '../model/results/check-result';
 
 /** What SARIF needs to know about one of Regionwise's rules. */
@@ -109,12 +109,12 @@ function fixOf({ title, edits }: FixResult): object {
   };
 }
 
-function physicalLocationOf(path: string, range: Range): object {
+function physicalLocationOf(path: string, range: TextRange): object {
   return { artifactLocation: artifactLocationOf(path), region: sarifRegionOf(range) };
 }
 
 /** Converts a range of text to SARIF's form, whose lines and columns count from 1. The end column stays exclusive. */
-function sarifRegionOf({ start, end }: Range): object {
+function sarifRegionOf({ start, end }: TextRange): object {
   return {
     startLine: start.line + 1,
     startColumn: start.character + 1,

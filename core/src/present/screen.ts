@@ -5,7 +5,7 @@ import { listOf, punctuation } from '../base/messages/punctuation';
 import type { NextStep } from '../model/results/next-step';
 import { type Headline, statusMarks } from '../model/results/outcome';
 import type { Part } from '../model/results/statements/remark';
-import { type Choice, chooseStatements } from './first-screen';
+import { type ChosenStatements, chooseStatements } from './first-screen';
 import { type KeyFigure, wordedFigure } from './key-figure';
 import { isHint, standaloneCommands, withOwnSetup } from './standalone-commands';
 import type { Section, Statement, Summary, Table, Value } from './summary';
@@ -42,7 +42,9 @@ const maxCommandLines = 6;
 export type Extent = 'first' | 'hover' | 'page' | 'rest' | 'all';
 
 /** A statement in words. */
-export interface Line extends Value, Pick<Statement, 'id' | 'topic' | 'rank' | 'isAlternative' | 'edit'> {
+export interface ScreenLine
+  extends Value,
+    Pick<Statement, 'id' | 'topic' | 'rank' | 'isAlternative' | 'edit'> {
   /** The name of a figure. Empty for the other parts. */
   readonly label: string;
   /** The commands of an action. Its caution is a part of `text`. */
@@ -52,7 +54,7 @@ export interface Line extends Value, Pick<Statement, 'id' | 'topic' | 'rank' | '
 
 export type TitledPart = keyof typeof titles;
 
-export interface Screen extends Readonly<Record<Part, readonly Line[]>> {
+export interface Screen extends Readonly<Record<Part, readonly ScreenLine[]>> {
   readonly outcome: Headline;
   /** The headline with its full stop. */
   readonly sentence: string;
@@ -128,17 +130,17 @@ export function asSentence(text: string, language: Language): string {
 }
 
 /** Returns the number of each action. An alternative has none, and neither has an only action. */
-export function stepNumbers(lines: readonly Line[]): (number | undefined)[] {
+export function stepNumbers(lines: readonly ScreenLine[]): (number | undefined)[] {
   const steps = lines.filter(({ isAlternative }) => !isAlternative);
   return lines.map((line) => (steps.length > 1 && steps.indexOf(line) + 1) || undefined);
 }
 
 /** Returns the text of a line. That of a problem begins with its mark, so that colour is not its only sign. */
-export function markedText({ text, status }: Line, part: Part): string {
+export function markedText({ text, status }: ScreenLine, part: Part): string {
   return part === 'also' && status !== undefined ? `${statusMarks[status]} ${text}` : text;
 }
 
-function keyFiguresOf({ keyFigures }: Summary, figures: readonly Line[], language: Language) {
+function keyFiguresOf({ keyFigures }: Summary, figures: readonly ScreenLine[], language: Language) {
   return (
     keyFigures?.().map((figure) => wordedFigure(figure, language)) ??
     figures.map(({ id, label, text, note, status }) => ({ id, label, value: text, note, status }))
@@ -149,7 +151,12 @@ function worded(text: Wording, language: Language): string {
   return typeof text === 'string' ? text : render(text, language);
 }
 
-function lineOf(statement: Statement, step: Statement['step'], language: Language, extent: Extent): Line {
+function lineOf(
+  statement: Statement,
+  step: Statement['step'],
+  language: Language,
+  extent: Extent,
+): ScreenLine {
   const { id, topic, rank, isAlternative, edit, status, source, label = '', note, table } = statement;
   const commands = step && extent === 'first' ? standaloneCommands(step) : undefined;
   const fits = commands !== undefined && commands.join('\n').split('\n').length <= maxCommandLines;
@@ -179,7 +186,7 @@ function lineOf(statement: Statement, step: Statement['step'], language: Languag
 }
 
 /** Keeps the comment on a shell variable only where it first appears. The later commands still refuse to run without a value. */
-function withHintsOnce(lines: readonly Line[]): Line[] {
+function withHintsOnce(lines: readonly ScreenLine[]): ScreenLine[] {
   const all = lines.map(({ step }) => step?.commands ?? []);
   return lines.map((line, at) => {
     const earlier = all.slice(0, at).flat();
@@ -194,7 +201,7 @@ function hasContent(section: Section): boolean {
 }
 
 /** Counts what a first screen leaves out. It is undefined if `--all` would add nothing. */
-function footerOf(summary: Summary, { ordered, shown, crowdedOut }: Choice, language: Language) {
+function footerOf(summary: Summary, { ordered, shown, crowdedOut }: ChosenStatements, language: Language) {
   const waiting = ordered.filter((one) => !shown.has(one) && !one.isDigest);
   const counted = (count: number, one: Template, several: Template) =>
     count === 0 ? [] : [message(count === 1 ? one : several, { count })];

@@ -5,7 +5,7 @@ import { type Language, translate } from '../base/messages/message';
 import { punctuation } from '../base/messages/punctuation';
 import { sanitize, sanitizeLine } from '../base/messages/sanitize';
 import { formatOutcome } from '../model/results/outcome';
-import { composeScreen, type Line, markedText, stepNumbers, type TitledPart } from './screen';
+import { composeScreen, markedText, type ScreenLine, stepNumbers, type TitledPart } from './screen';
 import { type Cell, type ListItem, type Section, type Summary, type Table, toValue } from './summary';
 
 /**
@@ -31,7 +31,7 @@ export function summaryParagraphs(
   // The tables of a hover have no cell padding, so a gap is added.
   const gap = extent === 'hover' ? '&emsp;' : '';
   const { colon } = punctuation(language);
-  const belowText = ({ table: own, step }: Line) => [
+  const belowText = ({ table: own, step }: ScreenLine) => [
     own ? tableMarkdown(own, language, gap) : '',
     commandsMarkdown([...(step?.setup ?? []), ...(step?.commands ?? [])], language),
   ];

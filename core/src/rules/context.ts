@@ -16,7 +16,7 @@ import { type RuleStore, ruleStoresOf } from './placement-stores';
  * A function that tries edits on copies of the files. It returns the description of the edited cluster, or undefined
  * if the edits add an error. It is too slow to run on each keystroke.
  */
-export type Trial = (edits: readonly Edit[]) => Description | undefined;
+export type EditTrial = (edits: readonly Edit[]) => Description | undefined;
 
 /** The lookups in a cluster that many rules share. Each is computed at most once in a run. */
 export interface RuleContext {
@@ -39,7 +39,7 @@ export interface RuleContext {
   /** The plan beside the cluster's file. */
   readonly plan: Plan | undefined;
   /** Tries the edits of a fix. Undefined if the files are not available. */
-  readonly tryEdits: Trial | undefined;
+  readonly tryEdits: EditTrial | undefined;
 }
 
 const groupsByRole = rememberedGroups(({ role }: Instance) => role);
@@ -49,7 +49,7 @@ export function ruleContext(
   cluster: Cluster,
   clusters: readonly Cluster[],
   plan?: Plan,
-  tryEdits?: Trial,
+  tryEdits?: EditTrial,
 ): RuleContext {
   const byRole = groupsByRole(cluster.instances);
   const byHost = groupsByHost(cluster.instances);

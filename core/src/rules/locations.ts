@@ -6,13 +6,13 @@
 
 import { cached } from '../base/collections/maps';
 import { remembered, rememberedEach } from '../base/collections/remembered';
-import { type Group, type Groups, rememberedGroups } from '../base/collections/remembered-groups';
+import { type Groups, type NonEmptyGroup, rememberedGroups } from '../base/collections/remembered-groups';
 import type { Place } from '../base/text/tree/node';
 import type { Cluster, Instance, Label } from '../input/cluster/cluster';
 import { partName } from '../model/results/names';
 
 /** One entry of PD's `location-labels`, such as `zone`. */
-export interface Level {
+export interface LocationLabel {
   readonly name: string;
   readonly at: Place;
 }
@@ -28,7 +28,7 @@ export interface LocatedStore {
 }
 
 /** The stores of one failure domain. A domain is identified by its whole path, such as `zone=z1/rack=r1`. */
-export interface Domain {
+export interface StoreDomain {
   /** The index of the domain's level, from 0 for the coarsest. */
   readonly level: number;
   readonly stores: readonly [LocatedStore, ...LocatedStore[]];
@@ -36,12 +36,12 @@ export interface Domain {
 
 /** A cluster's levels and TiKV stores. */
 export interface Locations {
-  readonly levels: readonly Level[];
+  readonly levels: readonly LocationLabel[];
   readonly stores: readonly LocatedStore[];
   /** True if every store has a value for every level, so that `domains` covers all stores. */
   readonly complete: boolean;
   /** Returns the domains of a level in file order. Stores without a value at or above that level are in no domain. */
-  readonly domains: (level: number) => readonly Domain[];
+  readonly domains: (level: number) => readonly StoreDomain[];
 }
 
 export function locationsOf(cluster: Cluster, stores: readonly Instance[]): Locations {
@@ -88,14 +88,14 @@ const locateByKey = remembered((instance: Instance, levelsKey): LocatedStore => 
   return { instance, labels, domainKeys };
 });
 
-export function locate(instance: Instance, levels: readonly Level[]): LocatedStore {
+export function locate(instance: Instance, levels: readonly LocationLabel[]): LocatedStore {
   return locateByKey(instance, levels.map(({ name }) => name).join('\n'));
 }
 
 /** A level with its index among the levels, and its failure domains. */
-export interface LevelWithDomains extends Level {
+export interface LevelWithDomains extends LocationLabel {
   readonly index: number;
-  readonly domains: readonly Domain[];
+  readonly domains: readonly StoreDomain[];
 }
 
 /** Returns the coarsest level that has several domains. */
@@ -106,7 +106,7 @@ export function firstSplittingLevel({ levels, domains }: Locations): LevelWithDo
 }
 
 /** Returns the display name of a domain, such as `r1 (z1)`. */
-export function domainName(locations: Locations, domain: Domain): string {
+export function domainName(locations: Locations, domain: StoreDomain): string {
   const path = domain.stores[0].labels
     .slice(0, domain.level + 1)
     .map((label, level) => `${locations.levels[level]?.name ?? ''}=${label?.value ?? ''}`)
@@ -115,22 +115,22 @@ export function domainName(locations: Locations, domain: Domain): string {
 }
 
 /** Returns the place of the domain's label on its first store. */
-export function domainPlace({ level, stores: [first] }: Domain): Place {
+export function domainPlace({ level, stores: [first] }: StoreDomain): Place {
   return first.labels[level]?.valueAt ?? first.instance.head;
 }
 
 /** Groups the stores by host address. Pods have no address and are left out. */
-export function byMachine(stores: readonly Instance[]): readonly Group<Instance>[] {
+export function byMachine(stores: readonly Instance[]): readonly NonEmptyGroup<Instance>[] {
   return groupByHost(stores).all;
 }
 
 const groupByHost = rememberedGroups(({ host }: Instance) => host?.value);
 
 /** Returns the levels without repetitions, which have no effect in PD. */
-function levelsOf(cluster: Cluster): Level[] {
+function levelsOf(cluster: Cluster): LocationLabel[] {
   const { locationLabels, locationLabelPlaces } = cluster.replication;
   const seen = new Set<string>();
-  const levels: Level[] = [];
+  const levels: LocationLabel[] = [];
   locationLabels.value.forEach((name, index) => {
     const at = locationLabelPlaces[index] ?? locationLabels.at ?? cluster.place;
     if (name === '' || seen.has(name.toLowerCase())) return;
@@ -141,16 +141,16 @@ function levelsOf(cluster: Cluster): Level[] {
 }
 
 /** Returns the failure domains of a level, in the order of the stores. The result is cached for each list of stores. */
-export function domainsOf(stores: readonly LocatedStore[], level: number): readonly Domain[] {
+export function domainsOf(stores: readonly LocatedStore[], level: number): readonly StoreDomain[] {
   return cached(domainsCacheOf(stores), level, () => groupIntoDomains(stores, level));
 }
 
-const domainsCacheOf = remembered((_: readonly LocatedStore[]) => new Map<number, readonly Domain[]>());
+const domainsCacheOf = remembered((_: readonly LocatedStore[]) => new Map<number, readonly StoreDomain[]>());
 
 /** One grouping function for each level, because each of them caches its last result. */
 const groupersByLevel: Record<number, (stores: readonly LocatedStore[]) => Groups<LocatedStore>> = {};
 
-function groupIntoDomains(locatedStores: readonly LocatedStore[], level: number): readonly Domain[] {
+function groupIntoDomains(locatedStores: readonly LocatedStore[], level: number): readonly StoreDomain[] {
   groupersByLevel[level] ??= rememberedGroups(({ domainKeys }) => domainKeys[level]);
   return groupersByLevel[level](locatedStores).all.map((stores) => ({ level, stores }));
 }

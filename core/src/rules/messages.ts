@@ -4,7 +4,7 @@
  */
 
 import type { Edit, Fix, Related } from '../base/findings/finding';
-import { type Arguments, message, type Template, tr } from '../base/messages/message';
+import { type MessageArguments, message, type Template, tr } from '../base/messages/message';
 import { setPath } from '../base/text/edit/edit';
 import { removeBranch } from '../base/text/edit/remove-branch';
 import type { MapNode, Place } from '../base/text/tree/node';
@@ -15,7 +15,7 @@ import type { RuleContext } from './context';
 export function related(
   at: Place | undefined,
   template: Template,
-  args: Arguments = {},
+  args: MessageArguments = {},
 ): Related | undefined {
   return at && { at, message: message(template, args) };
 }
@@ -35,17 +35,21 @@ export function relatedForFirstFew<T>(
  * Returns a safe fix: one that changes only what the finding asks for, and needs no decision. Without edits, the list
  * is empty.
  */
-export function safeFix(template: Template, args: Arguments, edits: readonly Edit[]): Fix[] {
+export function safeFix(template: Template, args: MessageArguments, edits: readonly Edit[]): Fix[] {
   return edits.length === 0 ? [] : [{ title: message(template, args), safe: true, edits }];
 }
 
 /** Returns a fix that the user must choose, because it is one of several options. Without edits, the list is empty. */
-export function choiceFix(template: Template, args: Arguments, edits: readonly Edit[]): Fix[] {
+export function choiceFix(template: Template, args: MessageArguments, edits: readonly Edit[]): Fix[] {
   return edits.length === 0 ? [] : [{ title: message(template, args), safe: false, edits }];
 }
 
 /** Returns a `choiceFix` whose edits are computed on demand, because they are too slow for every keystroke. */
-export function deferredFix(template: Template, makeEdits: () => readonly Edit[], args: Arguments = {}): Fix {
+export function deferredFix(
+  template: Template,
+  makeEdits: () => readonly Edit[],
+  args: MessageArguments = {},
+): Fix {
   let edits: readonly Edit[] | undefined;
   return {
     title: message(template, args),
@@ -62,7 +66,7 @@ export function deferredFix(template: Template, makeEdits: () => readonly Edit[]
 export function triedFix(
   { tryEdits }: RuleContext,
   template: Template,
-  args: Arguments,
+  args: MessageArguments,
   edits: readonly Edit[] | (() => readonly Edit[]),
 ): Fix[] {
   if (typeof edits !== 'function' && edits.length === 0) return [];

@@ -6,7 +6,7 @@
  */
 
 import { groupBy } from '../base/collections/maps';
-import type { Rule } from '../engines/placement/model/rule';
+import type { PdRule } from '../engines/placement/model/rule';
 import type { Cluster } from '../input/cluster/cluster';
 import { labelValue } from '../input/cluster/location';
 import type { RuleContext } from './context';
@@ -23,7 +23,7 @@ export interface LostLevel {
  * Returns the coarsest level that could separate the rule's peers but is missing from the rule. Returns undefined for
  * learners, and for a rule with a single peer.
  */
-export function lostLevel(cluster: Cluster, rule: Rule, context: RuleContext): LostLevel | undefined {
+export function lostLevel(cluster: Cluster, rule: PdRule, context: RuleContext): LostLevel | undefined {
   if (rule.role === 'learner' || rule.count < 2) return undefined;
   const ruleLevels = new Set(rule.locationLabels.map((label) => label.toLowerCase()));
   const levels = cluster.replication.locationLabels.value.filter((level) => level !== '');

@@ -4,7 +4,7 @@ import type { Cluster } from '../input/cluster/cluster';
 import type { WrittenRule } from '../input/cluster/placement';
 import type { RuleContext } from './context';
 import { hasUnknownLabel } from './placement-labels';
-import { type RuleSet, ruleSets, type SetKind } from './placement-sets';
+import { ruleSets, type SetKind, type StatedRules } from './placement-sets';
 import { excludedByExclusiveLabel, type RuleStore, storesFor } from './placement-stores';
 import type { Violation } from './rule';
 
@@ -66,7 +66,7 @@ function shouldCheck(written: WrittenRule, stores: readonly RuleStore[]): boolea
  * same Regions.
  */
 function* checkRulesTogether(
-  { policy, rules }: RuleSet,
+  { policy, rules }: StatedRules,
   storesByRule: readonly (readonly RuleStore[])[],
 ): Generator<Violation> {
   const scopes = new Set(rules.map(({ rule }) => `${rule.groupId} ${rule.startKey} ${rule.endKey}`));

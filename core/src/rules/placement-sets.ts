@@ -3,7 +3,7 @@ import type { Cluster } from '../input/cluster/cluster';
 import type { PlacementPolicy, WrittenRule } from '../input/cluster/placement';
 
 /** The rules of one file or of one policy. */
-export interface RuleSet {
+export interface StatedRules {
   readonly rules: readonly WrittenRule[];
   readonly policy?: PlacementPolicy;
 }
@@ -11,7 +11,7 @@ export interface RuleSet {
 /** The source of a set: placement policies, or files of PD's placement rules. */
 export type SetKind = 'policies' | 'placement-rules';
 
-export function ruleSets({ placement }: Cluster, kind: SetKind): readonly RuleSet[] {
+export function ruleSets({ placement }: Cluster, kind: SetKind): readonly StatedRules[] {
   if (placement === undefined) return [];
   return kind === 'policies'
     ? placement.policies.map((policy) => ({ rules: policy.rules, policy }))

@@ -4,7 +4,7 @@ import { cached } from '../base/collections/maps';
 import { remembered } from '../base/collections/remembered';
 import { matchesConstraints } from '../engines/placement/label-constraint';
 import { mismatchOf } from '../engines/placement/label-mismatch';
-import type { Rule } from '../engines/placement/model/rule';
+import type { PdRule } from '../engines/placement/model/rule';
 import { blankStore, type Store } from '../engines/placement/model/store';
 import { asRunning } from '../input/cluster/as-running';
 import type { Cluster, Instance } from '../input/cluster/cluster';
@@ -35,7 +35,7 @@ export function ruleStoresOf(cluster: Cluster): readonly RuleStore[] {
  * only the rules that name the label. The results are message arguments: `kept` is the id of the excluded store.
  */
 export function excludedByExclusiveLabel(
-  rule: Rule,
+  rule: PdRule,
   stores: readonly RuleStore[],
 ): readonly { readonly kept: string; readonly label: string }[] {
   return stores.flatMap(({ instance, store }) => {
@@ -50,7 +50,7 @@ export function excludedByExclusiveLabel(
 const matchCacheOf = remembered((_: readonly RuleStore[]) => new Map<string, readonly RuleStore[]>());
 
 /** Returns the stores that a rule may use, in file order. */
-export function storesFor(rule: Rule, stores: readonly RuleStore[]): readonly RuleStore[] {
+export function storesFor(rule: PdRule, stores: readonly RuleStore[]): readonly RuleStore[] {
   return cached(matchCacheOf(stores), JSON.stringify(rule.labelConstraints), () =>
     stores.filter(({ store }) => matchesConstraints(store, rule.labelConstraints)),
   );

@@ -1,6 +1,6 @@
 import type { Described } from '../base/findings/described';
 import type { Edit, Finding, Fix, Related, Severity } from '../base/findings/finding';
-import type { Arguments, Message, Template } from '../base/messages/message';
+import type { Message, MessageArguments, Template } from '../base/messages/message';
 import type { Unrendered } from '../base/messages/rendered';
 import type { Place } from '../base/text/tree/node';
 import type { Cluster, Role } from '../input/cluster/cluster';
@@ -50,7 +50,7 @@ export interface Rule extends Described {
 export interface Violation {
   readonly at: Place;
   readonly template: Template;
-  readonly args?: Arguments;
+  readonly args?: MessageArguments;
   /** Other places that the finding points to. Undefined items are dropped. */
   readonly related?: readonly (Related | undefined)[];
   readonly fixes?: readonly Fix[];

@@ -13,7 +13,7 @@ import type { Plan } from '../input/formats/plan/plan';
 import { standingsOf } from '../model/description/facts';
 import { type FigureDays, figureDaysText } from '../model/results/size/figure-days';
 import { catalogue } from './catalogue';
-import { type RuleContext, ruleContext, type Trial } from './context';
+import { type EditTrial, type RuleContext, ruleContext } from './context';
 import { beyondLimit } from './replicas/beyond-limit';
 import type { Rule, Violation } from './rule';
 import { withSummaries } from './summaries';
@@ -24,7 +24,7 @@ export interface Surroundings {
   /** All clusters of the run. */
   readonly clusters: readonly Cluster[];
   readonly plan?: Plan | undefined;
-  readonly tryEdits?: Trial;
+  readonly tryEdits?: EditTrial;
 }
 
 /** Runs the rules on one cluster. If a rule throws, the failure is reported as a finding and the others still run. */

@@ -12,7 +12,7 @@ import {
   type PlannedHost,
   withPlan,
 } from '../input/cluster/apply-plan';
-import type { Cluster, DiskSpeed, Label } from '../input/cluster/cluster';
+import type { Cluster, Label, StatedDiskSpeed } from '../input/cluster/cluster';
 import { isStore } from '../input/cluster/cluster';
 import { baseOf, filesOf } from '../input/cluster/described-in';
 import { fullLevelName } from '../input/cluster/level-names';
@@ -21,10 +21,10 @@ import { isStandIn } from '../input/cluster/stand-ins';
 import { isRegionKey, withSites } from '../input/formats/operator/domains';
 import { planPath } from '../input/formats/plan/edit';
 import {
-  type Disk,
   type Hardware,
   type HostPlan,
   type Plan,
+  type PlanDiskEntry,
   type Planned,
   statedSurvival,
 } from '../input/formats/plan/plan';
@@ -231,13 +231,13 @@ function plannedHost(hardware: Hardware, labels: PlannedHost['labels']): Planned
   };
 }
 
-function plannedDisk(disk: Disk): PlannedDisk[] {
+function plannedDisk(disk: PlanDiskEntry): PlannedDisk[] {
   const { path, size } = disk;
   if (size === undefined) return [];
   return [{ ...(path && { path: path.value }), sizeBytes: middle(size), ...speedOf(disk) }];
 }
 
-function speedOf({ iops, bandwidth }: Disk): DiskSpeed {
+function speedOf({ iops, bandwidth }: PlanDiskEntry): StatedDiskSpeed {
   return { ...(iops && { iops: middle(iops) }), ...(bandwidth && { bytesPerSecond: middle(bandwidth) }) };
 }
 

@@ -2,13 +2,13 @@
 
 import { parseFile } from '../base/text/parse';
 import { isSettings, readSettings } from '../input/formats/settings/read';
-import type { Ignore, Settings } from '../input/formats/settings/settings';
+import type { FolderSettings, Ignore } from '../input/formats/settings/settings';
 import type { Governed, InputFile } from './files';
 import { matchesPath } from './path-pattern';
 import type { Silenced } from './suppress';
 
 /** The parsed settings files, by path. */
-export type SettingsByPath = ReadonlyMap<string, Settings>;
+export type SettingsByPath = ReadonlyMap<string, FolderSettings>;
 
 /** Parses the settings files among `files`. A caller needs them early, to choose the language and the exit code. */
 export function settingsAmong(files: readonly InputFile[]): SettingsByPath {
@@ -42,7 +42,7 @@ export function silencedBySettings(
 export function nearestSetting<T>(
   governed: readonly Governed[],
   settings: SettingsByPath,
-  pick: (settings: Settings) => T | undefined,
+  pick: (settings: FolderSettings) => T | undefined,
 ): T | undefined {
   for (const { by } of governed) {
     const fileSettings = settings.get(by);

@@ -5,7 +5,7 @@ import { applyEdits } from '#core/base/text/edit/edit';
 import { analyse } from '#core/check/analyse';
 import { check } from '#core/check/check';
 import { exampleFiles } from '#core/check/example-files';
-import type { Example } from '#core/check/read-page';
+import type { RuleExample } from '#core/check/read-page';
 import { baselineOf, withoutBaselineFindings } from '#core/present/baseline';
 import { catalogue } from '#core/rules/catalogue';
 import { pagesOf } from '../examples/pages';
@@ -97,7 +97,7 @@ describe('a repeated mistake gives one finding', () => {
   });
 });
 
-function findings(example: Example, text: string): readonly Finding[] {
+function findings(example: RuleExample, text: string): readonly Finding[] {
   return analyse(exampleFiles(example, text), options).byFile.get(example.path) ?? [];
 }
 

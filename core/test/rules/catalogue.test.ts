@@ -4,7 +4,7 @@ import { render, translate } from '#core/base/messages/message';
 import { absolute } from '#core/base/text/tree/place';
 import { analyse } from '#core/check/analyse';
 import { exampleFiles } from '#core/check/example-files';
-import type { Example } from '#core/check/read-page';
+import type { RuleExample } from '#core/check/read-page';
 import { catalogue } from '#core/rules/catalogue';
 import type { InputFile } from '#core/workspace/files';
 import { edited } from '../check/harm';
@@ -13,7 +13,7 @@ import { pagesOf } from '../examples/pages';
 /** Most examples put TiDB on the machines of TiKV to stay short. That gives a note, which only its own page must show. */
 const sharedMemory = 'resources/memory-on-machine';
 
-function findingsIn(files: readonly InputFile[], example: Example): readonly Finding[] {
+function findingsIn(files: readonly InputFile[], example: RuleExample): readonly Finding[] {
   const isOwnPage = pages.some((page) => page.code === sharedMemory && page.example === example);
   return (analyse(files, { language: 'en' }).byFile.get(example.path) ?? []).filter(
     ({ code, severity }) => isOwnPage || code !== sharedMemory || severity !== 'information',
@@ -21,9 +21,9 @@ function findingsIn(files: readonly InputFile[], example: Example): readonly Fin
 }
 
 const pages = pagesOf(catalogue);
-const findings = (example: Example, text: string) => findingsIn(exampleFiles(example, text), example);
+const findings = (example: RuleExample, text: string) => findingsIn(exampleFiles(example, text), example);
 
-const codes = (example: Example, text: string) => [
+const codes = (example: RuleExample, text: string) => [
   ...new Set(findings(example, text).map(({ code }) => code)),
 ];
 

@@ -20,7 +20,7 @@ import { messagePage } from '../../webview/page';
 import type { ReportPanel } from '../../webview/panel';
 import { revealSource } from '../../webview/reveal-source';
 import { showPage } from '../../webview/show-page';
-import type { Session } from '../client';
+import type { ServerConnection } from '../client';
 import type { ClusterFiles } from './cluster-files';
 
 export const allClustersCommand = 'regionwise.showAllClusters';
@@ -47,7 +47,7 @@ export class AllClustersPanel implements WebviewPanelSerializer, Disposable {
 
   constructor(
     private readonly extensionUri: Uri,
-    private readonly session: Session,
+    private readonly session: ServerConnection,
     private readonly files: ClusterFiles,
     private readonly reports: ReportPanel,
   ) {}

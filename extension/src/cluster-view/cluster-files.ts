@@ -16,7 +16,7 @@ import {
   overviewRowsRequest,
 } from '../../../server/src/protocol/clusters';
 import { settingsSection } from '../../../server/src/protocol/requests';
-import type { Session } from '../client';
+import type { ServerConnection } from '../client';
 import { isSupportedDocument } from '../documents';
 import type { Outcomes } from '../outcomes';
 import { looksLikeTopology, topologyFiles } from './workspace-clusters';
@@ -76,7 +76,7 @@ export class ClusterFiles implements Disposable {
   private updateCancellation: CancellationTokenSource | undefined;
 
   constructor(
-    private readonly session: Session,
+    private readonly session: ServerConnection,
     private readonly outcomes: Outcomes,
   ) {}
 

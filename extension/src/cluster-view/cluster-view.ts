@@ -2,7 +2,7 @@ import { Disposable, EventEmitter, commands as editorCommands, l10n, window } fr
 import { commands } from '../../../server/src/protocol/requests';
 import { revealSource } from '../../webview/reveal-source';
 import type { ClusterFiles } from './cluster-files';
-import { clusterRows, type Row, rowCommands, rowsBelow, treeItem } from './rows';
+import { clusterRows, rowCommands, rowsBelow, type SideBarRow, treeItem } from './rows';
 
 const viewId = 'regionwise.clusters';
 
@@ -10,13 +10,13 @@ const viewId = 'regionwise.clusters';
 const noClustersContextKey = 'regionwise.noClusters';
 
 /** The side bar view of the workspace's clusters. It sends requests only while it is visible. */
-export class ClusterView implements Disposable {
-  private readonly changes = new EventEmitter<Row[] | undefined>();
+export class ClusterSideBar implements Disposable {
+  private readonly changes = new EventEmitter<SideBarRow[] | undefined>();
   private readonly subscription: Disposable;
-  private roots: Row[] = [];
+  private roots: SideBarRow[] = [];
 
   constructor(files: ClusterFiles) {
-    const view = window.createTreeView<Row>(viewId, {
+    const view = window.createTreeView<SideBarRow>(viewId, {
       showCollapseAll: true,
       treeDataProvider: {
         onDidChangeTreeData: this.changes.event,
@@ -41,7 +41,7 @@ export class ClusterView implements Disposable {
       view.onDidChangeVisibility(watchWhileVisible),
       editorCommands.registerCommand(rowCommands.goTo, goTo),
       editorCommands.registerCommand(rowCommands.fail, simulateFailureOf),
-      editorCommands.registerCommand(rowCommands.simulate, async (row: Row) => {
+      editorCommands.registerCommand(rowCommands.simulate, async (row: SideBarRow) => {
         await goTo(row);
         await editorCommands.executeCommand(commands.playScenario, uriOf(row));
       }),
@@ -58,7 +58,7 @@ export class ClusterView implements Disposable {
    * Redraws only the changed clusters, because a click on a row is lost during its redraw. Returns false, and does
    * nothing, if the list of clusters itself has changed.
    */
-  private replaceInPlace(roots: readonly Row[]): boolean {
+  private replaceInPlace(roots: readonly SideBarRow[]): boolean {
     if (roots.length !== this.roots.length || roots.some(({ id }, index) => id !== this.roots[index]?.id))
       return false;
     const changed = this.roots.flatMap((row, index) => {
@@ -76,18 +76,18 @@ export class ClusterView implements Disposable {
  * Adds the row's failure domain, such as a zone or a machine, to the simulated failure. For the row of a cluster, the
  * command asks what should fail.
  */
-async function simulateFailureOf(row: Row): Promise<void> {
+async function simulateFailureOf(row: SideBarRow): Promise<void> {
   const { uri, cluster } = row.cluster;
   await goTo(row);
   await editorCommands.executeCommand(commands.simulateFailure, uri, row.content.fail, cluster);
 }
 
 /** Returns the URI of the file that defines the row's item. Falls back to the cluster's topology. */
-function uriOf({ file, cluster, content: { at } }: Row): string {
+function uriOf({ file, cluster, content: { at } }: SideBarRow): string {
   return (at && file.answer?.files[at.path]) ?? cluster.uri;
 }
 
-function goTo(row: Row): Promise<void> {
+function goTo(row: SideBarRow): Promise<void> {
   const { line = 0, character = 0 } = row.content.at ?? {};
   return revealSource(uriOf(row), { type: 'reveal', line, character });
 }

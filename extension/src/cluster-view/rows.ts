@@ -5,14 +5,14 @@ import type { TreeRow, WorkspaceCluster } from '../../../server/src/protocol/clu
 import { commands } from '../../../server/src/protocol/requests';
 import type { ClusterFile } from './cluster-files';
 
-/** The commands of the rows. Each takes a `Row`. */
+/** The commands of the rows. Each takes a `SideBarRow`. */
 export const rowCommands = {
   fail: 'regionwise.clusters.fail',
   goTo: 'regionwise.clusters.goTo',
   simulate: 'regionwise.clusters.simulate',
 } as const;
 
-export interface Row {
+export interface SideBarRow {
   /** An id that is stable across edits, so that expanded rows stay expanded. */
   readonly id: string;
   readonly file: ClusterFile;
@@ -41,7 +41,7 @@ const kindIcons: Readonly<Record<TreeRow['kind'], string>> = {
 };
 
 /** Returns a row for each cluster. Clusters with the same name also show their paths. */
-export function clusterRows(files: readonly ClusterFile[]): Row[] {
+export function clusterRows(files: readonly ClusterFile[]): SideBarRow[] {
   const clusters = files.flatMap((file) =>
     (file.answer?.clusters ?? []).map((cluster) => ({ file, cluster })),
   );
@@ -65,7 +65,7 @@ export function clusterRows(files: readonly ClusterFile[]): Row[] {
 }
 
 /** Returns the children of a row. Children with the same label are numbered, so that their ids are unique. */
-export function rowsBelow(parent: Row): Row[] {
+export function rowsBelow(parent: SideBarRow): SideBarRow[] {
   const countByLabel = new Map<string, number>();
   return parent.content.children.map((content) => {
     const count = (countByLabel.get(content.label) ?? 0) + 1;
@@ -75,7 +75,7 @@ export function rowsBelow(parent: Row): Row[] {
 }
 
 /** Returns the tree item of a row. `isOnlyCluster` is true if the workspace has one cluster, which is then expanded. */
-export function treeItem(row: Row, isOnlyCluster: boolean): TreeItem {
+export function treeItem(row: SideBarRow, isOnlyCluster: boolean): TreeItem {
   // `fail` names what to fail in a simulation, and `tab` is the report's tab that the row opens.
   const { kind, label, detail, verdict, fail, at: position, tab, children } = row.content;
   const isCluster = kind === 'cluster';
@@ -105,7 +105,7 @@ export function treeItem(row: Row, isOnlyCluster: boolean): TreeItem {
   return item;
 }
 
-function iconOf({ file, content: { kind, status, isSimulated } }: Row): ThemeIcon {
+function iconOf({ file, content: { kind, status, isSimulated } }: SideBarRow): ThemeIcon {
   if (kind === 'cluster' && !file.isCurrent) return new ThemeIcon('loading~spin');
   if (status === undefined) return new ThemeIcon(kindIcons[kind]);
   const [icon, colour] = statusIcons[status];

@@ -7,7 +7,7 @@ import {
   clustersRequest,
   type WorkspaceCluster,
 } from '../../../server/src/protocol/clusters';
-import type { Session } from '../client';
+import type { ServerConnection } from '../client';
 import { detect } from '../detect';
 import { isSupportedDocument } from '../documents';
 import { readFile } from '../read-file';
@@ -31,7 +31,7 @@ const likelyPath = /topo|ti(?:db|up|kv)|cluster|meta\./i;
  * Returns the clusters of all saved and open files, without fragments, sorted by path. Starts the server only if a
  * file looks like a topology.
  */
-export async function workspaceClusters(session: Session): Promise<readonly WorkspaceCluster[]> {
+export async function workspaceClusters(session: ServerConnection): Promise<readonly WorkspaceCluster[]> {
   const clusters: WorkspaceCluster[] = [];
   for (const uri of await topologyFiles()) {
     const params: ClustersParams = { uri: uri.toString() };

@@ -10,14 +10,14 @@ import {
 import type { RolloutParams } from '../../../server/src/protocol/what-if';
 import type { AppliedEdit } from '../../webview/acts/applied-edit';
 import type { ChangePanels } from '../../webview/change-panels';
-import type { Session } from '../client';
+import type { ServerConnection } from '../client';
 
 /**
  * Runs *Compare with the Deployed Version…*, which opens the steps that lead from that version to the editor's text.
  * The user picks the version, unless `deployedArgument` names it.
  */
 export async function compareDeployed(
-  session: Session,
+  session: ServerConnection,
   panels: ChangePanels,
   uri: Uri,
   deployedArgument: unknown,
@@ -31,7 +31,7 @@ export async function compareDeployed(
  * has just made the change, if any. The page then offers to undo it.
  */
 export async function showChangePlan(
-  session: Session,
+  session: ServerConnection,
   panels: ChangePanels,
   params: RolloutParams,
   edit?: AppliedEdit,
@@ -47,7 +47,7 @@ export async function showChangePlan(
   else await panels.open(answer, edit);
 }
 
-async function pickDeployed(session: Session, uri: Uri): Promise<Deployed | undefined> {
+async function pickDeployed(session: ServerConnection, uri: Uri): Promise<Deployed | undefined> {
   const { choices } = await session.request<DeployedAnswer>(deployedRequest, { uri: uri.toString() });
   const manualItems = [
     { label: l10n.t('A revision of git…'), source: 'revision' },

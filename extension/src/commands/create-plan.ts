@@ -1,10 +1,10 @@
 import { l10n, Range, Uri, WorkspaceEdit, window, workspace } from 'vscode';
 import { type NewPlanAnswer, newPlanRequest } from '../../../server/src/protocol/requests';
-import type { Session } from '../client';
+import type { ServerConnection } from '../client';
 import { showNotWritten } from './error-messages';
 
 /** Opens the plan of a topology, and first creates the plan if it is missing. */
-export async function createPlan(session: Session, uri: Uri): Promise<void> {
+export async function createPlan(session: ServerConnection, uri: Uri): Promise<void> {
   const answer = await session.request<NewPlanAnswer | null>(newPlanRequest, { uri: uri.toString() });
   if (answer === null) {
     await window.showInformationMessage(

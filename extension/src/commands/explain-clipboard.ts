@@ -1,12 +1,12 @@
 import { env, l10n, ViewColumn, window } from 'vscode';
 import { type WhyAnswer, type WhyPage, type WhyParams, whyRequest } from '../../../server/src/protocol/why';
 import { showPage } from '../../webview/show-page';
-import type { Session } from '../client';
+import type { ServerConnection } from '../client';
 
 export const explainClipboardCommand = 'regionwise.explainClipboard';
 
 /** Runs *Explain Stores from Clipboard*. It writes no file. */
-export async function explainClipboard(session: Session): Promise<void> {
+export async function explainClipboard(session: ServerConnection): Promise<void> {
   const params: WhyParams = { text: await env.clipboard.readText() };
   const answer =
     params.text.trim() === '' ? null : await session.request<WhyAnswer | null>(whyRequest, params);

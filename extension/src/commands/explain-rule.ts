@@ -15,11 +15,11 @@ import {
   type ExplainParams,
   explainRequest,
 } from '../../../server/src/protocol/requests';
-import type { Session } from '../client';
+import type { ServerConnection } from '../client';
 import { ruleChoices, ruleCode, rulePagePath, rulePageScheme } from '../rule-links';
 
 /** Registers the provider that fetches the rule pages from the server as virtual documents. */
-export function registerRulePages(session: Session): Disposable {
+export function registerRulePages(session: ServerConnection): Disposable {
   return workspace.registerTextDocumentContentProvider(rulePageScheme, {
     async provideTextDocumentContent(uri) {
       const params: ExplainParams = { code: ruleCode(uri.path) };

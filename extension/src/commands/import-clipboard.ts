@@ -3,7 +3,7 @@ import { withFreePaths } from '../../../server/src/protocol/design';
 import type { NewFile } from '../../../server/src/protocol/requests';
 import { type WhyAnswer, whyRequest } from '../../../server/src/protocol/why';
 import type { ImportPanel } from '../../webview/import-panel';
-import type { Session } from '../client';
+import type { ServerConnection } from '../client';
 import { uriArgument } from '../documents';
 import { addToCluster, requestImport } from '../importing';
 import { createFile, exists, folderOf } from '../new-files';
@@ -16,7 +16,7 @@ import { pickChoice } from './pick';
  * still missing.
  */
 export async function importClipboard(
-  session: Session,
+  session: ServerConnection,
   panel: ImportPanel,
   argument?: unknown,
   { offersExplanation = false } = {},
@@ -38,7 +38,7 @@ export async function importClipboard(
 }
 
 /** Returns true if the text is to be imported. For a list of stores, the user may have it explained instead. */
-async function wantsImport(session: Session, text: string): Promise<boolean> {
+async function wantsImport(session: ServerConnection, text: string): Promise<boolean> {
   const stores = await session.request<WhyAnswer | null>(whyRequest, { text });
   if (stores === null || 'problem' in stores || !stores.listsStores) return true;
   const choice = await pickChoice(l10n.t('The clipboard has a list of stores.'), [

@@ -1,10 +1,10 @@
 import { l10n, Uri, WorkspaceEdit, window, workspace } from 'vscode';
 import { type NewScenarioAnswer, newScenarioRequest } from '../../../server/src/protocol/requests';
-import type { Session } from '../client';
+import type { ServerConnection } from '../client';
 import { showNotWritten } from './error-messages';
 
 /** Runs *New Scenario…*, which fills an empty scenario file or creates one beside a topology. It never overwrites a file. */
-export async function newScenario(session: Session, uri: Uri): Promise<void> {
+export async function newScenario(session: ServerConnection, uri: Uri): Promise<void> {
   const document = await workspace.openTextDocument(uri);
   const answer = await session.request<NewScenarioAnswer>(newScenarioRequest, { uri: uri.toString() });
   if (answer.drafts.length === 0) {

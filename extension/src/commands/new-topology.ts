@@ -14,7 +14,7 @@ import {
 import { type DesignParams, newClusterWish, withFreePaths } from '../../../server/src/protocol/design';
 import { commands, type NewFile } from '../../../server/src/protocol/requests';
 import { chooseDesign } from '../../webview/design-panel';
-import type { Session } from '../client';
+import type { ServerConnection } from '../client';
 import { detect } from '../detect';
 import { detectIn } from '../detect-in';
 import { uriArgument } from '../documents';
@@ -32,7 +32,7 @@ interface Destination {
  * Runs *New Topology…*, which shows a form beside the designs and writes the chosen one. It never overwrites
  * a file.
  */
-export async function newTopology(session: Session, argument: unknown): Promise<void> {
+export async function newTopology(session: ServerConnection, argument: unknown): Promise<void> {
   const openDocument = await documentOf(argument);
   const emptyDocument =
     openDocument?.languageId === 'yaml' &&
@@ -46,7 +46,7 @@ export async function newTopology(session: Session, argument: unknown): Promise<
  * Runs *Design…*, which shows the designs for a plan and writes the chosen design. If no plan is open, the user first
  * picks one.
  */
-export async function design(session: Session, argument: unknown): Promise<void> {
+export async function design(session: ServerConnection, argument: unknown): Promise<void> {
   const openDocument = await documentOf(argument);
   const isPlan = openDocument !== undefined && (argument !== undefined || detectIn(openDocument) === 'plan');
   const plan = isPlan ? openDocument : await pickPlan();
@@ -71,7 +71,11 @@ async function pickPlan(): Promise<TextDocument | undefined> {
 }
 
 /** Shows the form and the designs for a plan, and writes the design that the user chooses. */
-async function showDesigns(session: Session, wish: DesignParams, destination: Destination): Promise<void> {
+async function showDesigns(
+  session: ServerConnection,
+  wish: DesignParams,
+  destination: Destination,
+): Promise<void> {
   const chosenDesign = await chooseDesign(session, wish);
   const topology =
     chosenDesign && (await writeFiles(await renameToFreePaths(chosenDesign.files, destination), destination));

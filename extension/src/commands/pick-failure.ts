@@ -12,9 +12,16 @@ import {
   kindsFor,
 } from '../../../server/src/protocol/failure-menu';
 import { parseSimulationArguments } from '../../../server/src/protocol/read-failure';
-import type { Shown } from '../../../server/src/protocol/requests';
+import type { ShownSimulations } from '../../../server/src/protocol/requests';
 import { isLink } from '../../../server/src/protocol/run-name';
-import { downIn, isDown, leadsNowhere, type Part, runWith, withParts } from '../../webview/drawing/down';
+import {
+  downIn,
+  type FailablePart,
+  isDown,
+  leadsNowhere,
+  runWith,
+  withParts,
+} from '../../webview/drawing/down';
 import { escapeIcons } from './pick';
 import { rankedRows } from './rank-rows';
 
@@ -22,7 +29,7 @@ interface Row extends QuickPickItem {
   /** The part that this row takes down. */
   readonly part?: FailurePart;
   /** A part that is down. Choosing this row brings the part back. */
-  readonly partToRestore?: Part;
+  readonly partToRestore?: FailablePart;
   /** A failure that the user typed, such as `zone=z1`. */
   readonly typed?: string;
   /** The list that this row opens: one for choosing several parts, the scenarios, or the parts for a kind of failure. */
@@ -42,8 +49,8 @@ export async function pickFailure(
   menu: FailureMenu,
   title: string,
   wantedCluster: unknown,
-  displayedRun: Shown | undefined,
-): Promise<Shown | 'scenarios' | 'nothing' | undefined> {
+  displayedRun: ShownSimulations | undefined,
+): Promise<ShownSimulations | 'scenarios' | 'nothing' | undefined> {
   const { words } = menu;
   const options = { title, ignoreFocusOut: true };
   // The list is empty if the file has only one cluster.
@@ -80,7 +87,7 @@ async function pickFailingAs(
   kind: FailureKind,
   menu: FailureMenu,
   parts: readonly FailurePart[],
-): Promise<Shown | undefined> {
+): Promise<ShownSimulations | undefined> {
   const rows = rowsOf(parts.filter((part) => kindsFor(menu, [part]).includes(kind)));
   const list = createList(`${kind.label} · ${kind.detail}`, menu.words.whatFails, rows);
   showBestFirst(list, (typed) => matchingRows(rows, typed));
@@ -150,7 +157,7 @@ function pickSeveral(
   title: string,
   words: FailureMenu['words'],
   rows: readonly Row[],
-  down: readonly Part[],
+  down: readonly FailablePart[],
 ): Promise<FailurePart[] | undefined> {
   const list = createList(title, words.whichParts, rows);
   list.canSelectMany = true;

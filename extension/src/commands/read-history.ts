@@ -1,13 +1,13 @@
 import { l10n, Uri, window } from 'vscode';
 import { readText } from '../../../server/src/files/read-text';
 import type { ImportPanel } from '../../webview/import-panel';
-import type { Session } from '../client';
+import type { ServerConnection } from '../client';
 import { addToCluster, requestImport } from '../importing';
 import { workspaceDisk } from '../read-file';
 
 /** Asks for an export of the used space, adds it to the cluster's plan and history, and shows what it says. */
 export async function readHistory(
-  session: Session,
+  session: ServerConnection,
   panel: ImportPanel,
   cluster: Uri,
   maxBytes: number,

@@ -1,6 +1,6 @@
 import { type Disposable, l10n, ProgressLocation, type TextDocument, Uri, window, workspace } from 'vscode';
 import { type TopologyAnswer, topologyRequest } from '../../../server/src/protocol/topology';
-import type { Session } from '../client';
+import type { ServerConnection } from '../client';
 import { workspaceClusters } from '../cluster-view/workspace-clusters';
 import type { Detected } from '../detect';
 import { detectIn } from '../detect-in';
@@ -21,7 +21,7 @@ export class TopologyFinder implements Disposable {
   private readonly subscription: Disposable;
 
   constructor(
-    private readonly session: Session,
+    private readonly session: ServerConnection,
     /** Returns the topology of the page that has the focus. */
     private readonly topologyOfActivePage: () => Uri | undefined,
   ) {
@@ -122,7 +122,7 @@ export class TopologyFinder implements Disposable {
 
 /** Returns the topology that a document belongs to, or undefined if it belongs to no cluster. */
 export async function topologyOf(
-  session: Session,
+  session: ServerConnection,
   document: TextDocument | undefined,
 ): Promise<Uri | undefined> {
   if (document === undefined || !isSupportedDocument(document)) return undefined;

@@ -1,12 +1,19 @@
 import { strict as assert } from 'node:assert';
-import type { Shown } from '../../../server/src/protocol/requests';
-import { afterClick, type Part, runAfter, runSwitched, runWith, withParts } from '../../webview/drawing/down';
+import type { ShownSimulations } from '../../../server/src/protocol/requests';
+import {
+  afterClick,
+  type FailablePart,
+  runAfter,
+  runSwitched,
+  runWith,
+  withParts,
+} from '../../webview/drawing/down';
 
 describe('a click in the drawing', () => {
   // The stores of each part, one letter per store. For example, the host h1 has the stores a and b.
   const storesByPart = { z1: 'abc', h1: 'ab', a: 'a', b: 'b', h2: 'c', c: 'c', z2: 'de', h3: 'd', h4: 'e' };
   const allParts = Object.entries(storesByPart).map(
-    ([path, letters]): Part => ({ path, nodes: [...letters] }),
+    ([path, letters]): FailablePart => ({ path, nodes: [...letters] }),
   );
   const partsNamed = (paths: string) =>
     paths.split(' ').flatMap((name) => allParts.filter(({ path }) => path === name));
@@ -36,7 +43,7 @@ describe('a link beside a failed zone', () => {
   ];
   const link = { path: 'link=z1:z2', nodes: ['link=z1:z2'], ends: [z1.nodes, z2.nodes] };
   const host = { path: 'host=a', nodes: ['a'] };
-  const listed = (part: Part) => ({ label: '', detail: '', group: '', hasStores: true, ...part });
+  const listed = (part: FailablePart) => ({ label: '', detail: '', group: '', hasStores: true, ...part });
   for (const [down, added, fail] of [
     [link, z2, ['zone=z2']],
     [z2, link, ['zone=z2']],
@@ -52,7 +59,7 @@ describe('a link beside a failed zone', () => {
 describe('the run after a click', () => {
   const click = { type: 'down', cluster: 'shop', isFirst: false, add: ['h7'], remove: [] } as const;
   const runWithOnlyH7 = { cluster: 'shop', fail: ['h7'] };
-  const rows: readonly [string, Shown | undefined, object, Shown | undefined][] = [
+  const rows: readonly [string, ShownSimulations | undefined, object, ShownSimulations | undefined][] = [
     ['begins with the part', undefined, {}, runWithOnlyH7],
     ['keeps the kind of failure', { fail: 'z2', how: 'power' }, {}, { fail: ['z2', 'h7'], how: 'power' }],
     ['keeps a click that the page missed', { fail: ['z2', 'h8'] }, {}, { fail: ['z2', 'h8', 'h7'] }],

@@ -1,11 +1,11 @@
 import { strict as assert } from 'node:assert';
 import type { PlanForm } from '../../../server/src/protocol/plan-form';
-import { FormHost, type Inputs } from '../../webview/form/host';
+import { FormHost, type FormInputs } from '../../webview/form/host';
 
 const words = { done: '', refused: 'refused', undo: '', open: '', notUndone: '' };
 
 /** Returns a form whose fake server appends each numeric input to the plan, as ` name=value`. */
-function createForm(kept: Inputs = {}) {
+function createForm(kept: FormInputs = {}) {
   const state = { plan: 'plan', saved: 'plan', kept, pageLoads: 0, isClosed: false };
   let pendingPlan = '';
   const host = new FormHost(
@@ -34,7 +34,7 @@ function createForm(kept: Inputs = {}) {
     },
     kept,
   );
-  const typeInputs = (inputs: Inputs) => {
+  const typeInputs = (inputs: FormInputs) => {
     host.handleMessage({ type: 'inputs', serial: 1, inputs });
     return host.flush();
   };

@@ -3,7 +3,7 @@ import { mock } from 'node:test';
 import { reviewSlot } from '../../../server/src/protocol/import';
 import { lossVerdictRequest } from '../../../server/src/protocol/loss-verdict';
 import type { FoldParams } from '../../../server/src/protocol/report-page';
-import type { Shown } from '../../../server/src/protocol/requests';
+import type { ShownSimulations } from '../../../server/src/protocol/requests';
 import { failedParts } from '../../../server/src/protocol/run-name';
 import { type Answer, ReportHost } from '../../webview/host';
 
@@ -40,7 +40,7 @@ async function run(steps: string): Promise<{ page: string; requests: number }> {
   let [html, marks] = ['', ['']];
   const host = new ReportHost(
     {
-      request: <Reply>(method: string, params: { readonly uri: string } & Shown & FoldParams) =>
+      request: <Reply>(method: string, params: { readonly uri: string } & ShownSimulations & FoldParams) =>
         new Promise<Reply>((resolve) => {
           const name = [params.uri + edits, ...failedParts(params), ...(params.folds ?? [])].join('+');
           if (method === lossVerdictRequest)

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { readdirSync, readFileSync } from 'node:fs';
-import { commands, type Settings } from '../../../server/src/protocol/requests';
+import { commands, type EditorSettings } from '../../../server/src/protocol/requests';
 
 const read = (path: string): string => readFileSync(path, 'utf8');
 const json = (path: string): Record<string, unknown> => JSON.parse(read(path));
@@ -78,7 +78,7 @@ describe('the manifest of the extension', () => {
       language: properties['regionwise.language'].default,
       codeLens: { enabled: properties['regionwise.codeLens.enabled'].default },
     };
-    assert.deepEqual(defaults satisfies Settings, {
+    assert.deepEqual(defaults satisfies EditorSettings, {
       editHints: true,
       language: 'auto',
       codeLens: { enabled: true },

@@ -12,7 +12,7 @@ import type { RolloutParams } from '../../../server/src/protocol/what-if';
 import type { ActMessage } from './message';
 
 /** The change that an action makes to one file. */
-export interface FileChange {
+export interface ActionFileChange {
   readonly uri: string;
   readonly isNew: boolean;
   /** The document version that the edits were made for, or null if the file was not open. */
@@ -27,7 +27,7 @@ export interface FileChange {
  * them.
  */
 export function isMadeFor(
-  { version, text }: Pick<FileChange, 'version' | 'text'>,
+  { version, text }: Pick<ActionFileChange, 'version' | 'text'>,
   document: { readonly version: number; getText(): string },
 ): boolean {
   if (version !== null) return document.version === version;
@@ -54,7 +54,7 @@ export interface ActionHost {
    * `savesAll`, the files are saved too, and count as refused if one of them cannot be saved.
    */
   apply(
-    changes: readonly FileChange[],
+    changes: readonly ActionFileChange[],
     words: ActionEdit['words'],
     savesAll: boolean,
   ): Promise<'done' | 'outdated' | 'refused' | { readonly message: string }>;
@@ -135,7 +135,7 @@ export class Actions {
 }
 
 /** Splits an edit into the change for each file. */
-export function changesOf({ edit: { documentChanges }, closedTexts }: ActionEdit): FileChange[] {
+export function changesOf({ edit: { documentChanges }, closedTexts }: ActionEdit): ActionFileChange[] {
   // Only the creation of a file has a `kind`. The other entries are text edits.
   const createdUris = documentChanges.flatMap((change) => ('kind' in change ? change.uri : []));
   return documentChanges.flatMap((change) => {

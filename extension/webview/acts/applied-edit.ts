@@ -1,7 +1,7 @@
 import { EventEmitter, Range, type TextDocument, type Uri, WorkspaceEdit, window, workspace } from 'vscode';
 
 /** A changed file. `before` is undefined if the file is new. */
-export interface EditedFile {
+export interface AppliedFile {
   readonly uri: Uri;
   readonly before: string | undefined;
   readonly after: string;
@@ -19,7 +19,7 @@ export class AppliedEdit {
   readonly onUndone = this.undoneEmitter.event;
 
   constructor(
-    private readonly editedFiles: readonly EditedFile[],
+    private readonly editedFiles: readonly AppliedFile[],
     /** The warning to show if the edit cannot be undone because the files have been edited since. */
     private readonly cannotUndoWarning: string,
   ) {}
@@ -33,7 +33,7 @@ export class AppliedEdit {
 }
 
 /** Restores the old texts. Returns false if a file has been edited since, or if VS Code refuses. */
-export async function restore(editedFiles: readonly EditedFile[]): Promise<boolean> {
+export async function restore(editedFiles: readonly AppliedFile[]): Promise<boolean> {
   // Reopen the documents, because VS Code eventually closes a document that no editor shows.
   const files = await Promise.all(
     editedFiles.map(async (file) => ({ ...file, document: await workspace.openTextDocument(file.uri) })),

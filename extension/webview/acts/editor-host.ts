@@ -17,19 +17,23 @@ import {
   reportActionRequest,
 } from '../../../server/src/protocol/report-action';
 import { commands, type NewFile } from '../../../server/src/protocol/requests';
-import type { Session } from '../../src/client';
+import type { ServerConnection } from '../../src/client';
 import { showChangePlan } from '../../src/commands/compare-deployed';
 import { reopen } from '../../src/documents';
 import { openUnsaved } from '../../src/new-files';
 import type { ChangePanels } from '../change-panels';
-import { type ActionHost, type FileChange, isMadeFor } from './actions';
-import { AppliedEdit, type EditedFile, restore, save } from './applied-edit';
+import { type ActionFileChange, type ActionHost, isMadeFor } from './actions';
+import { AppliedEdit, type AppliedFile, restore, save } from './applied-edit';
 
 /** The command behind *Read a history…*. It takes the cluster's URI and the size limit, and is not in the palette. */
 export const readHistoryCommand = '_regionwise.readHistory';
 
 /** `onUndone` is called after the user has taken an edit back. */
-export function editorHost(session: Session, changePanels: ChangePanels, onUndone?: () => void): ActionHost {
+export function editorHost(
+  session: ServerConnection,
+  changePanels: ChangePanels,
+  onUndone?: () => void,
+): ActionHost {
   let latestEdit: AppliedEdit | undefined;
   return {
     request: async (params) => {
@@ -79,7 +83,7 @@ export function editorHost(session: Session, changePanels: ChangePanels, onUndon
 }
 
 /** Returns the files that the changes would create, but that exist. The server does not read every kind of file. */
-async function existingNewFiles(changes: readonly FileChange[]): Promise<Uri[]> {
+async function existingNewFiles(changes: readonly ActionFileChange[]): Promise<Uri[]> {
   const uris = changes.flatMap(({ uri, isNew }) => (isNew ? Uri.parse(uri) : []));
   const found = await Promise.all(
     uris.map((uri) =>
@@ -133,9 +137,9 @@ async function openPage(uri: Uri): Promise<void> {
  * Returns `outdated` if a file has changed since the edits were computed.
  */
 export async function applyChanges(
-  changes: readonly FileChange[],
+  changes: readonly ActionFileChange[],
   saves: 'all' | 'clean' | 'hidden' | 'none',
-): Promise<EditedFile[] | 'outdated' | 'refused'> {
+): Promise<AppliedFile[] | 'outdated' | 'refused'> {
   const files = await Promise.all(
     changes.map(async (change) => {
       const uri = Uri.parse(change.uri);
@@ -162,7 +166,7 @@ export async function applyChanges(
     else for (const { range, newText } of edits) edit.replace(uri, toRange(range), newText);
   }
   if (!(await workspace.applyEdit(edit))) return 'refused';
-  const edited: EditedFile[] = [];
+  const edited: AppliedFile[] = [];
   let isRefused = false;
   // Files with unsaved edits come last, so that a failure rarely leaves those edits saved.
   for (const file of [...files].sort((a, b) => Number(a.wasDirty) - Number(b.wasDirty))) {
@@ -192,7 +196,7 @@ export async function applyChanges(
  * Ctrl+Z does not affect the files.
  */
 async function offerUndo(
-  editedFiles: readonly EditedFile[],
+  editedFiles: readonly AppliedFile[],
   edit: AppliedEdit,
   words: ActionEdit['words'],
 ): Promise<void> {
@@ -212,6 +216,6 @@ function editorOf(uri: Uri) {
   return window.visibleTextEditors.find((editor) => editor.document.uri.toString() === uri.toString());
 }
 
-function toRange({ start, end }: FileChange['edits'][number]['range']): Range {
+function toRange({ start, end }: ActionFileChange['edits'][number]['range']): Range {
   return new Range(start.line, start.character, end.line, end.character);
 }

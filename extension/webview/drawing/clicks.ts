@@ -6,10 +6,10 @@ import { markFallingNodes } from '../../../server/src/protocol/page/falling-node
 import { on, prepare } from '../../../server/src/protocol/page-events';
 import type { DownMessage } from '../messages';
 import { openReportTab } from '../swap/open-tab';
-import { afterClick, isDown, type Part } from './down';
+import { afterClick, type FailablePart, isDown } from './down';
 
 /** The parts that are down in each cluster, according to the last answer and the clicks since then. */
-const downPartsByCluster = new WeakMap<Element, readonly Part[]>();
+const downPartsByCluster = new WeakMap<Element, readonly FailablePart[]>();
 
 /** Makes the drawings clickable. */
 export function connectClicks(send: (message: DownMessage, clicked: HTMLElement) => void): void {
@@ -63,24 +63,24 @@ function showsSimulation(drawing: Element): boolean {
   return drawing.matches('.simulation *, .choosing');
 }
 
-function pathsOnlyIn(parts: readonly Part[], others: readonly Part[]): string[] {
+function pathsOnlyIn(parts: readonly FailablePart[], others: readonly FailablePart[]): string[] {
   return parts.map(({ path }) => path).filter((path) => !others.some((other) => other.path === path));
 }
 
 /** Shows the failed parts in a drawing at once, before the new report arrives. */
-function previewFailure(drawing: HTMLElement, down: readonly Part[]): void {
+function previewFailure(drawing: HTMLElement, down: readonly FailablePart[]): void {
   markFallingNodes(drawing, new Set(down.flatMap(({ nodes }) => nodes)));
   setPressedButtons(drawing, down);
 }
 
-function setPressedButtons(drawing: HTMLElement, down: readonly Part[]): void {
+function setPressedButtons(drawing: HTMLElement, down: readonly FailablePart[]): void {
   for (const button of queryAll(drawing, '[data-fail]')) {
     const isPressed = String(isDown(partOf(button), down));
     if (button.ariaPressed !== isPressed) button.ariaPressed = isPressed;
   }
 }
 
-function partOf({ dataset }: HTMLElement): Part {
+function partOf({ dataset }: HTMLElement): FailablePart {
   return { path: dataset.fail ?? dataset.partDown ?? '', nodes: dataset.nodes?.split(' ') ?? [] };
 }
 

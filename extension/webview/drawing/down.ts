@@ -4,12 +4,12 @@
  * parts and those that are down.
  */
 import type { FailureMenu } from '../../../server/src/protocol/failure-menu';
-import type { Run, Shown } from '../../../server/src/protocol/requests';
+import type { Run, ShownSimulations } from '../../../server/src/protocol/requests';
 import { failedParts, isLink } from '../../../server/src/protocol/run-name';
 import type { DownMessage, SwitchMessage } from '../messages';
 
 /** Something that can fail: a zone, a rack, a machine or an instance. */
-export interface Part {
+export interface FailablePart {
   /** The part in the syntax of `--fail`. */
   readonly path: string;
   /** The instances that fail with the part. */
@@ -19,12 +19,12 @@ export interface Part {
 }
 
 /** Returns true if all instances of a part are down, whichever parts caused that. */
-export function isDown(part: Part, down: readonly Part[]): boolean {
+export function isDown(part: FailablePart, down: readonly FailablePart[]): boolean {
   return part.nodes.every((node) => down.some(({ nodes }) => nodes.includes(node)));
 }
 
 /** Returns true for a link to a site that is down. Cutting it would change nothing. */
-export function leadsNowhere({ path, ends = [] }: Part, down: readonly Part[]): boolean {
+export function leadsNowhere({ path, ends = [] }: FailablePart, down: readonly FailablePart[]): boolean {
   return ends.some((nodes) => isDown({ path, nodes }, down));
 }
 
@@ -33,9 +33,13 @@ export function leadsNowhere({ path, ends = [] }: Part, down: readonly Part[]): 
  * inside it. Restoring a machine in a failed zone, for example, leaves the rest of the zone down. That rest is listed
  * as the largest possible parts from `allParts`.
  */
-export function afterClick(clicked: Part, down: readonly Part[], allParts: readonly Part[]): Part[] {
+export function afterClick(
+  clicked: FailablePart,
+  down: readonly FailablePart[],
+  allParts: readonly FailablePart[],
+): FailablePart[] {
   if (!isDown(clicked, down)) return [...down.filter((part) => !isDown(part, [clicked])), clicked];
-  const overlapsClicked = ({ nodes }: Part) => nodes.some((node) => clicked.nodes.includes(node));
+  const overlapsClicked = ({ nodes }: FailablePart) => nodes.some((node) => clicked.nodes.includes(node));
   const stillDown = down.filter((part) => !overlapsClicked(part));
   for (const part of allParts.toSorted((a, b) => b.nodes.length - a.nodes.length))
     if (!overlapsClicked(part) && isDown(part, down) && !isDown(part, stillDown)) stillDown.push(part);
@@ -56,10 +60,10 @@ export function downIn(
 /** Returns the displayed run plus the parts of `added`. If `added` is in another cluster, it starts a new run. */
 export function runWith(
   menu: Pick<FailureMenu, 'parts' | 'down'>,
-  displayedRun: Shown | undefined,
+  displayedRun: ShownSimulations | undefined,
   added: Run,
-): Shown {
-  let down: readonly Part[] = downIn(menu, added.cluster);
+): ShownSimulations {
+  let down: readonly FailablePart[] = downIn(menu, added.cluster);
   if (down.length === 0) return added;
   const parts = menu.parts.filter(({ cluster }) => cluster === menu.down[0]?.cluster);
   for (const path of failedParts(added)) {
@@ -80,9 +84,9 @@ export function runWith(
  * cluster. The page sends only the added and removed paths, because its own full list may lag behind earlier clicks.
  */
 export function runAfter(
-  displayedRun: Shown | undefined,
+  displayedRun: ShownSimulations | undefined,
   { cluster, isFirst, add, remove }: DownMessage,
-): Shown | undefined {
+): ShownSimulations | undefined {
   const baseRun = isFirst || displayedRun?.fail === undefined ? { cluster } : displayedRun;
   const remainingPaths = failedParts(baseRun).filter((path) => !remove.includes(path));
   const fail = [...new Set([...remainingPaths, ...add])];
@@ -93,13 +97,13 @@ export function runAfter(
  * Returns a run in which other parts fail. The chosen place of PD's leader is dropped, because its switch may
  * disappear. So is the kind of failure if only links are left, because a link can only be cut.
  */
-export function withParts(run: Shown | undefined, fail: readonly string[]): Shown {
+export function withParts(run: ShownSimulations | undefined, fail: readonly string[]): ShownSimulations {
   const { pdLeader: _, how, ...rest } = run ?? {};
   return { ...rest, fail, ...(how !== undefined && !fail.every(isLink) && { how }) };
 }
 
 /** Returns the run after a choice in a switch. */
-export function runSwitched(run: Shown, { key, value }: SwitchMessage): Shown {
+export function runSwitched(run: ShownSimulations, { key, value }: SwitchMessage): ShownSimulations {
   const { pdLeader: _, ...rest } = run;
   if (value !== '') return { ...rest, [key]: value };
   const { stop: _stop, ...withoutStop } = rest;

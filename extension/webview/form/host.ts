@@ -5,11 +5,11 @@
 
 import type { PlanForm, PlanFormAnswer, PlanFormParams } from '../../../server/src/protocol/plan-form';
 import type { HistoryAction, ReportAction } from '../../../server/src/protocol/report-action';
-import { changesOf, type FileChange } from '../acts/actions';
+import { type ActionFileChange, changesOf } from '../acts/actions';
 import type { PageMessage, PageUpdate } from '../messages';
 
 /** The texts that the user has typed, by the id of their field. */
-export type Inputs = Readonly<Record<string, string>>;
+export type FormInputs = Readonly<Record<string, string>>;
 
 /** The operations that VS Code and the playground each implement in their own way. */
 export interface FormEditor {
@@ -19,13 +19,13 @@ export interface FormEditor {
    */
   request(params: Omit<PlanFormParams, 'uri' | 'cluster'>): Promise<PlanFormAnswer>;
   /** Edits the plan without saving it. */
-  apply(changes: readonly FileChange[]): Promise<'done' | 'outdated' | 'refused'>;
+  apply(changes: readonly ActionFileChange[]): Promise<'done' | 'outdated' | 'refused'>;
   /** Replaces the displayed page with a new one. */
   load(form: PlanForm): void;
   /** Sends an update to the displayed page. */
   post(update: PageUpdate): void;
   /** Stores the inputs that are not yet in the plan, for the next time that the form opens. */
-  storeUnwritten(inputs: Inputs): void;
+  storeUnwritten(inputs: FormInputs): void;
   /** Saves the plan if it exists, and returns whether that worked. */
   save(planUri: string): Promise<boolean>;
   close(): void;
@@ -51,7 +51,7 @@ export class FormHost {
    */
   private planTexts: { readonly base: string; readonly afterLastEdit: string } | undefined;
   /** The inputs that have been written to the plan. */
-  private writtenInputs: Inputs = {};
+  private writtenInputs: FormInputs = {};
   /** The plan keys for which the form was last shown. */
   private keys: readonly string[] = [];
   /** The serial number of the page's last request. */
@@ -63,7 +63,7 @@ export class FormHost {
   /** Takes the `inputs` that were left unwritten when the form was last open. */
   constructor(
     private readonly editor: FormEditor,
-    private inputs: Inputs,
+    private inputs: FormInputs,
   ) {}
 
   /** Loads the page with the focus on the fields for the plan's `keys`. Returns an error message if there is no form. */
@@ -160,7 +160,7 @@ export class FormHost {
     [this.inputs, this.writtenInputs, this.planTexts] = [this.unwritten(), {}, undefined];
   }
 
-  private unwritten(): Inputs {
+  private unwritten(): FormInputs {
     return Object.fromEntries(
       Object.entries(this.inputs).filter(([id, text]) => this.writtenInputs[id] !== text),
     );

@@ -12,12 +12,12 @@ import {
 } from 'vscode';
 import { type PlanFormAnswer, planFormRequest } from '../../../server/src/protocol/plan-form';
 import { commands } from '../../../server/src/protocol/requests';
-import type { Session } from '../../src/client';
+import type { ServerConnection } from '../../src/client';
 import { isSupportedDocument, reopen } from '../../src/documents';
 import { applyChanges, readHistoryCommand } from '../acts/editor-host';
 import { readMessage, readState } from '../messages';
 import { showPage } from '../show-page';
-import { FormHost, type Inputs } from './host';
+import { FormHost, type FormInputs } from './host';
 
 const viewType = 'regionwise.form';
 
@@ -39,7 +39,7 @@ export class FormPanel implements WebviewPanelSerializer {
   private form: OpenForm | undefined;
 
   constructor(
-    private readonly session: Session,
+    private readonly session: ServerConnection,
     private readonly storage: Memento,
     /** Opens the report, at its tab *Capacity*. A new report opens in `column`. */
     private readonly showReport: (topology: Uri, column: ViewColumn | undefined) => void,
@@ -120,7 +120,7 @@ export class FormPanel implements WebviewPanelSerializer {
           form.panel?.dispose();
         },
       },
-      this.storage.get<Inputs>(storageKey, {}),
+      this.storage.get<FormInputs>(storageKey, {}),
     );
     const form: OpenForm = { formId, topology, host, panel: undefined };
     return form;

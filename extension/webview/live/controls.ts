@@ -4,7 +4,7 @@
  * edits to the same proposal.
  */
 
-import { type Draft, emptyDraft, isEmpty, valuesOf } from '../../../server/src/protocol/draft';
+import { emptyDraft, isEmpty, type ProposalDraft, valuesOf } from '../../../server/src/protocol/draft';
 import { on, swapEvent } from '../../../server/src/protocol/page-events';
 import {
   type Control,
@@ -29,14 +29,14 @@ import {
 import { type ChosenSteps, choose, controlPosition, isValueInFiles, moved } from './steps';
 
 /** What the user points at. Its element is replaced with each answer, so it is known by its name. */
-export interface Target {
+export interface PointerTarget {
   readonly control: string | undefined;
   /** The direction of a − or + button: −1 or 1. */
   readonly direction: number | undefined;
   readonly remedy: string | undefined;
 }
 
-export function targetOf(element: HTMLElement): Target {
+export function targetOf(element: HTMLElement): PointerTarget {
   const { remedy, step } = element.dataset;
   const control = element.closest('[data-control]') === null ? undefined : controlOf(element).name;
   return { control, direction: step === undefined ? undefined : Number(step), remedy };
@@ -65,7 +65,7 @@ export class Controls {
       onChange(form);
       this.show(form);
     };
-    const update = (element: HTMLElement, change: (draft: Draft) => Draft) =>
+    const update = (element: HTMLElement, change: (draft: ProposalDraft) => ProposalDraft) =>
       updateHistory(element, (history) =>
         (element === this.draggedSlider ? amended : pushed)(history, change(presentOf(history))),
       );
@@ -146,7 +146,7 @@ export class Controls {
     this.markClusters();
   }
 
-  private amend(form: HTMLElement, fields: Partial<Draft>): void {
+  private amend(form: HTMLElement, fields: Partial<ProposalDraft>): void {
     this.change(clusterOf(form), (history) => amended(history, { ...presentOf(history), ...fields }));
   }
 
@@ -165,7 +165,7 @@ export class Controls {
    * Returns the values that the next gestures would give, the most likely first. `target` is the control or the remedy that
    * has the pointer or the focus. The neighbours of a control come before the previews of the remedies.
    */
-  nextValues(form: HTMLElement, target: Target): Record<string, string>[] {
+  nextValues(form: HTMLElement, target: PointerTarget): Record<string, string>[] {
     const control = [...form.querySelectorAll<HTMLElement>('[data-control]')]
       .map(controlOf)
       .find(({ name }) => name === target.control);
@@ -245,13 +245,13 @@ export class Controls {
     return this.histories.get(clusterOf(form)) ?? emptyHistory;
   }
 
-  private draftOf(form: HTMLElement): Draft {
+  private draftOf(form: HTMLElement): ProposalDraft {
     return presentOf(this.historyOf(form));
   }
 }
 
 /** Takes back one part of a proposal: `remedy`, the control with that name, or the edits with those indexes. */
-function withoutPart({ chosen, remedy, edits }: Draft, key: string): Draft {
+function withoutPart({ chosen, remedy, edits }: ProposalDraft, key: string): ProposalDraft {
   const { [key]: _, ...others } = chosen;
   return {
     chosen: others,

@@ -1,13 +1,13 @@
 /** Keeps the drafts of a proposal for undo and redo. A history is plain data, so that the editor can store it. */
 
-import { type Draft, emptyDraft, valuesOf } from '../../../server/src/protocol/draft';
+import { emptyDraft, type ProposalDraft, valuesOf } from '../../../server/src/protocol/draft';
 import { isSameProposal, type WantedValues } from '../../../server/src/protocol/what-if';
 
 const maxDrafts = 50;
 
 export interface History {
   /** The oldest draft comes first. */
-  readonly drafts: readonly Draft[];
+  readonly drafts: readonly ProposalDraft[];
   /** The index of the present draft. Those after it have been undone. */
   readonly index: number;
 }
@@ -17,22 +17,22 @@ export type Histories = readonly (readonly [cluster: string, history: History])[
 
 export const emptyHistory: History = { drafts: [emptyDraft], index: 0 };
 
-export function presentOf({ drafts, index }: History): Draft {
+export function presentOf({ drafts, index }: History): ProposalDraft {
   return drafts[index] ?? emptyDraft;
 }
 
-const isPresent = (history: History, draft: Draft) =>
+const isPresent = (history: History, draft: ProposalDraft) =>
   isSameProposal(valuesOf(presentOf(history)), valuesOf(draft));
 
 /** Returns the history with one more step. What was undone can no longer be redone. */
-export function pushed(history: History, draft: Draft): History {
+export function pushed(history: History, draft: ProposalDraft): History {
   if (isPresent(history, draft)) return history;
   const drafts = [...history.drafts.slice(0, history.index + 1), draft].slice(-maxDrafts);
   return { drafts, index: drafts.length - 1 };
 }
 
 /** Returns the history with another present draft, which is no step of its own. */
-export function amended(history: History, draft: Draft): History {
+export function amended(history: History, draft: ProposalDraft): History {
   return isPresent(history, draft)
     ? history
     : { ...history, drafts: history.drafts.with(history.index, draft) };

@@ -12,7 +12,7 @@ import { isSameProposal, type PlanView } from '../../../server/src/protocol/what
 import type { PageMessage, PageUpdate, ProposalUpdate, ReportUpdate } from '../messages';
 import { onFoldToggle, openFolds } from '../swap/folds';
 import { topicEvent } from '../swap/open-tab';
-import { Controls, type Target, targetOf } from './controls';
+import { Controls, type PointerTarget, targetOf } from './controls';
 import { keepControlsInPlace, markBusy, replacePart, showStatus } from './parts';
 
 /** The debounce delay of a text field in a slow form. */
@@ -44,7 +44,7 @@ export class LiveInputs {
   private isSettled = false;
   private timer: number | undefined;
   /** The control or remedy that had the pointer, the focus or a key last. An edit clears it, because typing goes first. */
-  private target: Target | undefined;
+  private target: PointerTarget | undefined;
   /** The answers for the values that the user may choose next, by the JSON of those values. */
   private readonly foreseenHtml = new Map<string, string>();
 

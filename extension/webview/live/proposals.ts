@@ -1,7 +1,7 @@
 /** Holds the proposals of a report outside its page, because a page ends with another file or a reload. */
 
 import { isEmpty, valuesOf } from '../../../server/src/protocol/draft';
-import type { Shown } from '../../../server/src/protocol/requests';
+import type { ShownSimulations } from '../../../server/src/protocol/requests';
 import type { ProposalParams, WantedValues } from '../../../server/src/protocol/what-if';
 import { emptyHistory, finished, type Histories, presentOf, pushed, readHistories } from './history';
 
@@ -28,7 +28,7 @@ export class Proposals {
   }
 
   /** Returns false for a run in another cluster, for a scenario, which names its own files, and for a maintenance of real machines. */
-  canRun({ scenario, compared, operation, cluster = this.triedCluster }: Shown = {}): boolean {
+  canRun({ scenario, compared, operation, cluster = this.triedCluster }: ShownSimulations = {}): boolean {
     return (
       operation !== 'maintenance' &&
       (scenario ?? compared?.scenario) === undefined &&

@@ -3,11 +3,11 @@
 import { parseArgs } from 'node:util';
 import { message } from '#core/base';
 import { intendedWord, shownWords } from '#core/input';
-import { type Flag, type FlagValues, type Refusal, refuse } from './command';
+import { type Flag, type FlagValues, refuse, type UsageRefusal } from './command';
 import { cliMessages } from './messages';
 import { settingAdvice } from './workload-flags';
 
-export interface Arguments {
+export interface CommandArguments {
   /** The arguments that are neither flags nor their values, such as paths. */
   readonly operands: readonly string[];
   readonly flags: FlagValues;
@@ -18,7 +18,7 @@ export function readArguments(
   command: string,
   flags: readonly Flag[],
   argv: readonly string[],
-): Arguments | Refusal {
+): CommandArguments | UsageRefusal {
   // The values of each flag, by its name. A switch has no value and is recorded as `true`.
   const values = new Map<string, (string | true)[]>();
   const operands: string[] = [];
@@ -46,7 +46,7 @@ function tokenize(flags: readonly Flag[], argv: readonly string[]) {
   return parseArgs({ args: [...argv], options, strict: false, allowPositionals: true, tokens: true }).tokens;
 }
 
-function refuseUnknownFlag(command: string, flag: string, flags: readonly Flag[]): Refusal {
+function refuseUnknownFlag(command: string, flag: string, flags: readonly Flag[]): UsageRefusal {
   const setting = flags.some(({ name }) => name === 'set') ? settingAdvice(command, flag) : undefined;
   if (setting !== undefined) return refuse(setting);
   const visibleNames = flags.filter(({ hidden }) => hidden !== true).map(({ name }) => name);
@@ -60,7 +60,7 @@ function refuseInvalidValue(
   typedName: string,
   value: string | undefined,
   isAfterEqualsSign: boolean,
-): Refusal | undefined {
+): UsageRefusal | undefined {
   if (flag.type === 'switch') {
     return value === undefined
       ? undefined

@@ -56,7 +56,7 @@ export interface FlagValues {
 }
 
 /** The definition of one command, such as `check`. */
-export interface Command {
+export interface CliCommand {
   readonly name: string;
   /** The text after the command's name in the usage line. */
   readonly operands: string;
@@ -71,25 +71,25 @@ export interface Command {
    */
   readonly exits: { readonly clean: Template; readonly findings?: Template };
   /** Runs the command. If it returns a refusal, the caller prints that on standard error and exits with code 2. */
-  readonly run: (call: Call) => Promise<ExitCode | Refusal>;
+  readonly run: (call: Call) => Promise<ExitCode | UsageRefusal>;
 }
 
 /** Some commands under one title of the help. */
 export interface CommandGroup {
   readonly title: Template;
-  readonly questions: readonly (readonly [Command, question: Template])[];
+  readonly questions: readonly (readonly [CliCommand, question: Template])[];
 }
 
 /** The reason why the arguments or the input cannot be used, with advice. It is returned, never thrown. */
-export interface Refusal {
+export interface UsageRefusal {
   /** The message. A plain string is already in the user's language. */
   readonly refused: Message | string;
 }
 
-export function refuse(reason: Message | string): Refusal {
+export function refuse(reason: Message | string): UsageRefusal {
   return { refused: reason };
 }
 
-export function isRefusal(value: unknown): value is Refusal {
+export function isRefusal(value: unknown): value is UsageRefusal {
   return typeof value === 'object' && value !== null && 'refused' in value;
 }

@@ -1,5 +1,5 @@
 import { tr } from '#core/base';
-import type { Command, CommandGroup } from './command';
+import type { CliCommand, CommandGroup } from './command';
 import { alerts } from './commands/alerts';
 import { change } from './commands/change';
 import { check } from './commands/check';
@@ -69,4 +69,4 @@ export const commandGroups: readonly CommandGroup[] = [
 export const listedCommands = commandGroups.flatMap(({ questions }) => questions.map(([command]) => command));
 
 /** Every command. */
-export const commands: readonly Command[] = [...listedCommands, demo];
+export const commands: readonly CliCommand[] = [...listedCommands, demo];

@@ -1,6 +1,6 @@
 import { type Language, tr, translate } from '#core/base';
 import { padEnd, width, wrapped } from '#core/model';
-import type { Command, CommandGroup, Flag } from './command';
+import type { CliCommand, CommandGroup, Flag } from './command';
 import { commonFlags, versionFlag } from './flags';
 import type { Style } from './style';
 
@@ -24,7 +24,7 @@ export const maxLineWidth = 110;
 
 /** Returns the text of `regionwise --help`. */
 export function programHelp(groups: readonly CommandGroup[], style: Style, language: Language): string {
-  const usageOf = ({ name, operands }: Command) => `${name} ${operands}`;
+  const usageOf = ({ name, operands }: CliCommand) => `${name} ${operands}`;
   const leftWidth = Math.max(
     ...groups.flatMap(({ questions }) => questions.map(([one]) => width(usageOf(one)))),
   );
@@ -59,7 +59,7 @@ export function programHelp(groups: readonly CommandGroup[], style: Style, langu
 }
 
 /** Returns the text of `regionwise help COMMAND`. */
-export function commandHelp(command: Command, style: Style, language: Language): string {
+export function commandHelp(command: CliCommand, style: Style, language: Language): string {
   const flags = [...command.flags, ...commonFlags].filter(({ hidden }) => hidden !== true);
   const lines = [
     translate(command.about, language),
@@ -76,7 +76,7 @@ export function commandHelp(command: Command, style: Style, language: Language):
   return `${lines.join('\n')}\n`;
 }
 
-function exitCodeLines({ clean, findings }: Command['exits'], style: Style, language: Language): string[] {
+function exitCodeLines({ clean, findings }: CliCommand['exits'], style: Style, language: Language): string[] {
   const rows = [
     ['0', translate(clean, language)],
     ...(findings === undefined ? [] : [['1', translate(findings, language)] as const]),

@@ -4,7 +4,7 @@ import type { Terminal } from './terminal';
 const firstLineDelayMs = 5000;
 
 /** Reports the progress of a long task on standard error. Without a ticker, as in a log, it prints lines at doubling intervals. */
-export class Progress {
+export class ProgressLine {
   private readonly startMs: number;
   /** The time since the start at which the next line is due. */
   private nextLineMs = firstLineDelayMs;

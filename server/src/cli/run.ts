@@ -4,7 +4,7 @@ import { type Message, message, nearest, render, withoutUrlSecrets } from '#core
 import { planKeyAt } from '#core/input';
 import { version } from '../version';
 import { readArguments } from './arguments';
-import { type Command, isRefusal, type Refusal, refuse } from './command';
+import { type CliCommand, isRefusal, refuse, type UsageRefusal } from './command';
 import { commandGroups, commands, listedCommands } from './commands';
 import { explain } from './commands/explain';
 import { type ExitCode, exitCode } from './exit';
@@ -32,7 +32,7 @@ function printError(text: string, terminal: Terminal): void {
   terminal.err(`regionwise: ${withoutUrlSecrets(text)}\n`);
 }
 
-async function dispatch(argv: readonly string[], terminal: Terminal): Promise<ExitCode | Refusal> {
+async function dispatch(argv: readonly string[], terminal: Terminal): Promise<ExitCode | UsageRefusal> {
   const commandIndex = indexOfCommand(argv);
   const name = argv[commandIndex];
   if (name === undefined) return runWithoutCommand(argv, terminal);
@@ -51,7 +51,7 @@ function indexOfCommand(argv: readonly string[]): number {
   return argv.findIndex((word, index) => !word.startsWith('-') && !takesValue(argv[index - 1] ?? ''));
 }
 
-async function runCommand(command: Command, argv: readonly string[], terminal: Terminal) {
+async function runCommand(command: CliCommand, argv: readonly string[], terminal: Terminal) {
   const parsed = readArguments(command.name, [...command.flags, ...commonFlags], argv);
   if (isRefusal(parsed)) return parsed;
   const language = languageOf(argv, terminal.env);
@@ -74,7 +74,7 @@ async function runCommand(command: Command, argv: readonly string[], terminal: T
 }
 
 /** Handles `regionwise` without a command. Prints the version or the help, and exits with 2 if neither was requested. */
-function runWithoutCommand(argv: readonly string[], terminal: Terminal): ExitCode | Refusal {
+function runWithoutCommand(argv: readonly string[], terminal: Terminal): ExitCode | UsageRefusal {
   const parsed = readArguments('', [...commonFlags, versionFlag], argv);
   if (isRefusal(parsed)) return parsed;
   if (parsed.flags.has('version')) {
@@ -89,7 +89,7 @@ function runWithoutCommand(argv: readonly string[], terminal: Terminal): ExitCod
   return isHelpRequested ? exitCode.clean : exitCode.unusable;
 }
 
-async function runHelp(argv: readonly string[], terminal: Terminal): Promise<ExitCode | Refusal> {
+async function runHelp(argv: readonly string[], terminal: Terminal): Promise<ExitCode | UsageRefusal> {
   // `explain` prints the keys of a plan file, also as JSON. `network` is a key too, but the command comes first.
   const topic = argv[indexOfCommand(argv)] ?? '';
   const isKey = commands.every(({ name }) => name !== topic) && planKeyAt(topic.split(/[.[]/, 1));
@@ -105,7 +105,7 @@ async function runHelp(argv: readonly string[], terminal: Terminal): Promise<Exi
   return exitCode.clean;
 }
 
-function refuseUnknownCommand(command: string, otherWord = 'help'): Refusal {
+function refuseUnknownCommand(command: string, otherWord = 'help'): UsageRefusal {
   const visibleNames = listedCommands.map(({ name }) => name);
   const similarName = nearest(command, [...visibleNames, otherWord]);
   if (similarName === undefined) return refuse(message(cliMessages.unknownCommand, { command }));

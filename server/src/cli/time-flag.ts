@@ -11,7 +11,7 @@ import {
 } from '#core/base';
 import { maxHorizonMonths } from '#core/commands';
 import { wholeMonths } from '#core/input';
-import { type Call, type Flag, isRefusal, type Refusal, refuse } from './command';
+import { type Call, type Flag, isRefusal, refuse, type UsageRefusal } from './command';
 
 const messages = {
   notATime: tr('--{flag} is a time like {example}, not "{value}"{near}'),
@@ -37,7 +37,7 @@ export const todayFlag: Flag = {
 };
 
 /** Returns `--today` as an ISO day, or undefined if the flag is absent. */
-export function readTodayFlag({ flags }: Pick<Call, 'flags'>): string | Refusal | undefined {
+export function readTodayFlag({ flags }: Pick<Call, 'flags'>): string | UsageRefusal | undefined {
   const value = flags.text('today');
   if (value === undefined) return undefined;
   const [one, other] = readingsOfDay(value);
@@ -46,7 +46,7 @@ export function readTodayFlag({ flags }: Pick<Call, 'flags'>): string | Refusal 
 }
 
 /** Returns `--horizon` in months, rounded up, or undefined if the flag is absent. */
-export function readHorizonFlag(call: Call): number | Refusal | undefined {
+export function readHorizonFlag(call: Call): number | UsageRefusal | undefined {
   const durationMs = readDurationFlag(call, 'horizon', messages.horizonExample, 'calendar');
   if (durationMs === undefined || isRefusal(durationMs)) return durationMs;
   const months = wholeMonths(durationMs);
@@ -59,7 +59,7 @@ export function readDurationFlag(
   flag: string,
   example: Template = tr('45min or 6 h'),
   context?: 'calendar',
-): number | Refusal | undefined {
+): number | UsageRefusal | undefined {
   const value = flags.text(flag);
   if (value === undefined) return undefined;
   // A quantity may be a range. `mid` is its middle value.

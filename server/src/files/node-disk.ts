@@ -1,9 +1,9 @@
 import type { Dirent } from 'node:fs';
 import { lstat, readFile, stat } from 'node:fs/promises';
-import type { Disk } from './read-text';
+import type { FileOperations } from './read-text';
 
-/** The `Disk` that uses Node's file system, with absolute paths. */
-export const nodeDisk: Disk<string> = {
+/** The `FileOperations` that uses Node's file system, with absolute paths. */
+export const nodeDisk: FileOperations<string> = {
   stat: async (path) => {
     // `stat` fails for a dangling link. `lstat` then describes the link itself, which counts as a file.
     const stats = await stat(path).catch(() => lstat(path));

@@ -3,7 +3,7 @@
 import { type Decoded, decodeText } from './decode';
 
 /** The file system operations that `readText` needs. `FileId` is a path or a URI. Errors have a `code` such as `EACCES`. */
-export interface Disk<FileId> {
+export interface FileOperations<FileId> {
   /** Returns the kind and size of an entry. A dangling link counts as a file. `other` is a pipe, a socket or a device. */
   stat(file: FileId): Promise<{ readonly kind: 'file' | 'folder' | 'other'; readonly bytes: number }>;
   read(file: FileId): Promise<Uint8Array>;
@@ -26,7 +26,7 @@ const missingFileCodes = ['ENOENT', 'ENOTDIR', 'ENAMETOOLONG'];
  * as missing, because reading it may never end.
  */
 export async function readText<FileId>(
-  disk: Disk<FileId>,
+  disk: FileOperations<FileId>,
   file: FileId,
   maxBytes: number,
 ): Promise<FileRead | undefined> {

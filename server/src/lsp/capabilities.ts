@@ -1,13 +1,13 @@
 import type { ServerCapabilities } from 'vscode-languageserver';
 import { commands } from '../protocol/requests';
-import type { Client } from './client';
+import type { ClientFeatures } from './client';
 import { applyEditCommand } from './methods/action-commands';
 import { fixAllKind } from './methods/code-action';
 import { completionTriggers } from './methods/completion';
 import { CodeActionKind, TextDocumentSyncKind } from './protocol-values';
 
 /** Returns the server's capabilities. Formatting and folding are left to the editor, which does both well for YAML. */
-export function capabilities(client: Client): ServerCapabilities {
+export function capabilities(client: ClientFeatures): ServerCapabilities {
   const offeredCommands = [
     ...Object.values(commands),
     ...(client.takesActionLiterals ? [] : [applyEditCommand]),

@@ -4,7 +4,7 @@ import type { InitializationOptions } from '../protocol/initialization';
 import { CompletionItemTag, InsertTextMode } from './protocol-values';
 
 /** The client's capabilities that affect the server's answers. */
-export interface Client {
+export interface ClientFeatures {
   /**
    * True if the client pulls diagnostics and supports refresh requests. Without those requests, as in Neovim 0.11, a
    * topology's diagnostics would go stale when its plan is edited. So the server pushes diagnostics to such a client.
@@ -87,7 +87,7 @@ export interface CompletionClient {
 }
 
 /** Extracts the client's capabilities from the `initialize` request. */
-export function readClient(params: InitializeParams): Client {
+export function readClient(params: InitializeParams): ClientFeatures {
   const { workspace, textDocument, window } = params.capabilities;
   const options = readOptions(params.initializationOptions);
   const actions = textDocument?.codeAction;

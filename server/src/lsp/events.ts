@@ -10,7 +10,7 @@ import { deliverDiagnostics, refreshPulledDiagnostics, withdrawDiagnostics } fro
 import { readChanges } from './documents/changes';
 import { OpenDocument } from './documents/document';
 import { folderUri } from './documents/folders';
-import type { Neighbour } from './documents/neighbours';
+import type { NeighbourDocument } from './documents/neighbours';
 import { recordLastGood } from './lenses/last-good';
 import type { Session } from './session';
 
@@ -28,7 +28,7 @@ export type ServerEvent =
   /** Files were changed, created or deleted. Most of them do not belong to any open document. */
   | { readonly kind: 'files-changed'; readonly uris: readonly string[] }
   /** The text of a related file of an open document has changed. */
-  | { readonly kind: 'companion-changed'; readonly neighbour: Neighbour }
+  | { readonly kind: 'companion-changed'; readonly neighbour: NeighbourDocument }
   /** A folder has been listed. `leftOut` is the number of its files that are skipped because it has too many. */
   | { readonly kind: 'folder-listed'; readonly folder: string; readonly leftOut: number }
   /**
@@ -164,7 +164,7 @@ function rereadFolder(session: Session, folder: string): void {
   for (const { uri } of neighbours) if (folderUri(uri) === folder) rereadIfCached(session, uri);
 }
 
-function relatedFileChanged(session: Session, neighbour: Neighbour): void {
+function relatedFileChanged(session: Session, neighbour: NeighbourDocument): void {
   updateWatchers(session);
   for (const dependant of session.documents.dependants(neighbour)) {
     // The editor saw no edit, so it does not know that its report is outdated. Forget the last status, so that the

@@ -5,7 +5,7 @@
 
 import type { CancellationToken } from 'vscode-languageserver';
 import { remembered } from '#core/base';
-import type { OpenDocument, Reading } from './documents/document';
+import type { DocumentAnalysis, OpenDocument } from './documents/document';
 import { CancellationTokenSource } from './protocol-values';
 import { languageOf, type Session } from './session';
 import type { JobAnswerOf, JobName, JobParamsOf } from './work/jobs';
@@ -89,9 +89,9 @@ export async function inTurn(
   { documents }: Session,
   document: OpenDocument,
   job: JobName,
-  isDone: (reading: Reading) => boolean,
-  work: (reading: Reading) => Promise<void>,
-): Promise<Reading> {
+  isDone: (reading: DocumentAnalysis) => boolean,
+  work: (reading: DocumentAnalysis) => Promise<void>,
+): Promise<DocumentAnalysis> {
   const [turns, wasOpen] = [turnsOf(document), documents.has(document)];
   let reading = documents.read(document);
   while (!isDone(reading)) {

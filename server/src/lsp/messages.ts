@@ -1,5 +1,5 @@
 import { type Template, tr } from '#core/base';
-import type { Origin } from '#core/input';
+import type { ValueOrigin } from '#core/input';
 
 /** The messages of the language server itself. All other messages come from the core. */
 export const messages = {
@@ -126,7 +126,7 @@ export const jobTexts = {
 };
 
 /** The text that says where a setting's effective value comes from. It fills `{origin}` in `inForce`. */
-export const originTexts: Readonly<Record<Origin, Template>> = {
+export const originTexts: Readonly<Record<ValueOrigin, Template>> = {
   file: tr('line {line}'),
   global: tr('the global section'),
   plan: tr('the plan file'),

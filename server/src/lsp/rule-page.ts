@@ -1,5 +1,5 @@
 import { documentedRules } from '#core/rules';
-import type { Client } from './client';
+import type { ClientFeatures } from './client';
 
 const documentedCodes = new Set(documentedRules.map(({ code }) => code));
 
@@ -9,7 +9,7 @@ const documentedCodes = new Set(documentedRules.map(({ code }) => code));
  */
 export function rulePageUrlOf(
   code: string,
-  { rulePages: urlPrefix }: Pick<Client, 'rulePages'>,
+  { rulePages: urlPrefix }: Pick<ClientFeatures, 'rulePages'>,
 ): string | undefined {
   return urlPrefix === undefined || !documentedCodes.has(code) ? undefined : `${urlPrefix}${code}.md`;
 }

@@ -21,7 +21,7 @@ import {
 } from '../protocol/clusters';
 import { type DesignAnswer, designRequest, type WizardAnswer } from '../protocol/design';
 import { type EditFormAnswer, editFormRequest } from '../protocol/edit-form';
-import { type ImportAnswer, importRequest } from '../protocol/import';
+import { type ImportResponse, importRequest } from '../protocol/import';
 import { lossVerdictRequest } from '../protocol/loss-verdict';
 import { type PlanFormAnswer, planFormRequest } from '../protocol/plan-form';
 import { type PlanQuestionsAnswer, planQuestionsRequest } from '../protocol/plan-questions';
@@ -301,7 +301,10 @@ function registerRequestHandlers(session: Session): void {
     wrap(editFormRequest, nullAnswer, editForm),
   );
   connection.onRequest<WhatIfAnswer | null, void>(whatIfRequest, wrap(whatIfRequest, nullAnswer, whatIf));
-  connection.onRequest<ImportAnswer | null, void>(importRequest, wrap(importRequest, nullAnswer, importText));
+  connection.onRequest<ImportResponse | null, void>(
+    importRequest,
+    wrap(importRequest, nullAnswer, importText),
+  );
   connection.onRequest<WhyAnswer | null, void>(whyRequest, wrap(whyRequest, nullAnswer, explainText));
   connection.onRequest<WizardAnswer | null, void>(
     newTopologyRequest,

@@ -1,6 +1,6 @@
 import type { Connection } from 'vscode-languageserver';
 import { type BaseLanguage, editorVariantOf, type Language, languages } from '#core/base';
-import type { Client } from './client';
+import type { ClientFeatures } from './client';
 import type { Documents } from './documents/documents';
 import type { EditBursts } from './documents/edit-bursts';
 import type { FolderListingCache } from './documents/folders';
@@ -16,7 +16,7 @@ export interface Session {
   readonly connection: Connection;
   /** The services of the runtime: timers, files, git and threads. */
   readonly host: Host;
-  readonly client: Client;
+  readonly client: ClientFeatures;
   readonly log: ErrorLog;
   readonly documents: Documents;
   readonly bursts: EditBursts;

@@ -1,19 +1,23 @@
 import type { RemoteWorkspace } from 'vscode-languageserver';
 import { languages } from '#core/base';
-import { type Settings, settingsSection } from '../protocol/requests';
+import { type EditorSettings, settingsSection } from '../protocol/requests';
 
-export const defaultSettings: Settings = { language: 'auto', codeLens: { enabled: true }, editHints: true };
+export const defaultSettings: EditorSettings = {
+  language: 'auto',
+  codeLens: { enabled: true },
+  editHints: true,
+};
 
 /**
  * A cache of each document's settings. Requests use the defaults until the client's settings arrive. If those differ
  * from the defaults, the document is analysed again.
  */
 export class SettingsCache {
-  private readonly byUri = new Map<string, Settings>();
+  private readonly byUri = new Map<string, EditorSettings>();
 
   constructor(private readonly workspace: Pick<RemoteWorkspace, 'getConfiguration'> | undefined) {}
 
-  of(uri: string): Settings {
+  of(uri: string): EditorSettings {
     return this.byUri.get(uri) ?? defaultSettings;
   }
 
@@ -36,7 +40,7 @@ export class SettingsCache {
 }
 
 /** Validates the client's settings. A value of the wrong type is replaced by its default. */
-export function readSettings(rawSettings: unknown): Settings {
+export function readSettings(rawSettings: unknown): EditorSettings {
   const language = propertyOf(rawSettings, 'language');
   const lensesEnabled = propertyOf(propertyOf(rawSettings, 'codeLens'), 'enabled');
   return {

@@ -2,7 +2,7 @@
 
 import type { ControlStep } from './what-if';
 
-export interface Draft {
+export interface ProposalDraft {
   /** The values that the user has changed, by control name. */
   readonly chosen: Readonly<Record<string, ControlStep>>;
   /** The kind of the chosen remedy. A remedy and single values exclude one another. */
@@ -11,10 +11,10 @@ export interface Draft {
   readonly edits: readonly string[];
 }
 
-export const emptyDraft: Draft = { chosen: {}, edits: [] };
+export const emptyDraft: ProposalDraft = { chosen: {}, edits: [] };
 
 /** Returns a draft in the format of `regionwise/whatIf`. */
-export function valuesOf({ chosen, remedy, edits }: Draft): Record<string, string> {
+export function valuesOf({ chosen, remedy, edits }: ProposalDraft): Record<string, string> {
   const values = Object.entries(chosen).map(([name, { value }]) => [name, String(value)]);
   return {
     ...(remedy === undefined ? Object.fromEntries(values) : { remedy }),
@@ -22,6 +22,6 @@ export function valuesOf({ chosen, remedy, edits }: Draft): Record<string, strin
   };
 }
 
-export function isEmpty(draft: Draft): boolean {
+export function isEmpty(draft: ProposalDraft): boolean {
   return Object.keys(valuesOf(draft)).length === 0;
 }

@@ -40,7 +40,7 @@ export interface ImportPage {
 /** The start tag of an empty element in the tab *Capacity*, which a client fills with the `review` of an import. */
 export const reviewSlot = '<div class="review of-today">';
 
-export type ImportAnswer =
+export type ImportResponse =
   | {
       readonly problem: string;
       /** The parameter that the client should ask the user for, and then send with the same text. */

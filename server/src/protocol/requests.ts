@@ -189,14 +189,14 @@ export interface ExpectationLine {
 /** Simulates a failure, an operation or a scenario. Reports progress if the request has a progress token. */
 export const simulateRequest = 'regionwise/simulate';
 
-export interface SimulateParams extends WorkDone, Shown {
+export interface SimulateParams extends WorkDone, ShownSimulations {
   readonly uri: string;
   /** True to return only the verdict and the results of a scenario's expectations, without the report. */
   readonly withoutReport?: boolean;
 }
 
 /** The simulations that a report shows: one, or two side by side. */
-export interface Shown extends Run {
+export interface ShownSimulations extends Run {
   readonly compared?: Run;
 }
 
@@ -372,7 +372,7 @@ export const commands = {
 export const settingsSection = 'regionwise';
 
 /** The contents of the settings section, as the extension's manifest declares them. */
-export interface Settings {
+export interface EditorSettings {
   /** `auto`, `en`, or the name of a translation, such as `zh-cn`. */
   readonly language: string;
   readonly codeLens: { readonly enabled: boolean };

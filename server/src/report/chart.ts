@@ -4,15 +4,15 @@ import { width as columnsOf } from '#core/model';
 import { html, type Markup } from './markup';
 
 /** A point of a chart. `x` is a fraction of the width, from 0 to 1, and `y` is in the chart's unit. */
-export interface Point {
+export interface ChartPoint {
   readonly x: number;
   readonly y: number;
 }
 
-export interface Series {
+export interface ChartSeries {
   /** The CSS classes: a colour, and `area`, `band` or `dashed`. The points of a band trace its outline. */
   readonly cssClasses: string;
-  readonly points: readonly Point[];
+  readonly points: readonly ChartPoint[];
   /** True to draw a step function, which keeps each value until the next point. */
   readonly isStepped?: boolean;
 }
@@ -26,7 +26,7 @@ export interface Tick {
 }
 
 /** A dashed horizontal line with a label. */
-export interface Limit {
+export interface ChartLimit {
   readonly y: number;
   readonly label: string;
   readonly cssClasses: string;
@@ -35,14 +35,14 @@ export interface Limit {
 export interface Chart {
   /** The description for a screen reader. */
   readonly label: string;
-  readonly series: readonly Series[];
+  readonly series: readonly ChartSeries[];
   /** The ticks, most important first. If two labels would overlap, the later tick is omitted. */
   readonly ticks: readonly Tick[];
   /** The highest value to show. The axis ends at the next round number. */
   readonly yMax: number;
   /** Formats a value of the y axis. */
   readonly yLabel: (y: number) => string;
-  readonly limits?: readonly Limit[];
+  readonly limits?: readonly ChartLimit[];
   /** Markup that is drawn over the plot. */
   readonly overlay?: Markup;
 }
@@ -129,7 +129,7 @@ export function xAxisLabels(ticks: readonly Tick[], heightPx = defaultPlotHeight
 }
 
 /** Returns the SVG path of a series, in a view box that is 1000 units wide. */
-function pathDataOf({ points, isStepped }: Series, toPixelY: (value: number) => number): string {
+function pathDataOf({ points, isStepped }: ChartSeries, toPixelY: (value: number) => number): string {
   const parts = points.map((point, index) => {
     const [left, top] = [roundToTenth(point.x * 1000), toPixelY(point.y)];
     return index === 0 ? `M${left} ${top}` : isStepped ? `H${left}V${top}` : `L${left} ${top}`;

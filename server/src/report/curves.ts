@@ -4,16 +4,16 @@ import { type Template, tr } from '#core/base';
 import { hasKnownDisks, hasOnlySlowDisks, isInS3, type SimulateResult } from '#core/model';
 
 /** A fraction over time, as a step function. `tMs` counts from the first event. */
-export type Shares = readonly { readonly tMs: number; readonly share: number }[];
+export type ShareCurve = readonly { readonly tMs: number; readonly share: number }[];
 
-export interface Curve {
+export interface ChartCurve {
   readonly name: Template;
   /** The CSS classes of the curve's line: a colour, and optionally `area` or `dashed`. */
   readonly cssClasses: string;
-  readonly sharesOf: (result: SimulateResult) => Shares;
+  readonly sharesOf: (result: SimulateResult) => ShareCurve;
 }
 
-export const failedRequests: Curve = {
+export const failedRequests: ChartCurve = {
   name: tr('Waiting or failed requests'),
   cssClasses: 'failed area',
   sharesOf: ({ client }) => client.errors,
@@ -22,11 +22,11 @@ export const failedRequests: Curve = {
 const slowRequestsName = tr('Requests that wait for a slow disk');
 
 /** Returns the name of a curve in a chart of these runs. */
-export function curveName(curve: Curve, runs: readonly SimulateResult[]): Template {
+export function curveName(curve: ChartCurve, runs: readonly SimulateResult[]): Template {
   return curve === failedRequests && runs.every(hasOnlySlowDisks) ? slowRequestsName : curve.name;
 }
 
-export const missingCopies: Curve = {
+export const missingCopies: ChartCurve = {
   name: tr('Regions missing a replica'),
   cssClasses: 'warning dashed',
   sharesOf: ({ curve }) => curve.map(({ tMs, underReplicated }) => ({ tMs, share: underReplicated })),
@@ -48,7 +48,7 @@ export function diskShares({ curve, stores }: SimulateResult, tMs: number): numb
 }
 
 /** The curve of the fullest disk. It is empty if the amount of data or the size of a disk is only assumed. */
-export const fullestDisk: Curve = {
+export const fullestDisk: ChartCurve = {
   name: tr('Fullest disk'),
   cssClasses: 'information',
   sharesOf: (result) => {
@@ -81,6 +81,6 @@ export const allCurves = [failedRequests, missingCopies, fullestDisk];
 const minVisibleChange = 0.002;
 
 /** Returns true if a curve ever differs from its first value by more than `minChange`. */
-export function hasVisibleChange(shares: Shares, minChange = minVisibleChange): boolean {
+export function hasVisibleChange(shares: ShareCurve, minChange = minVisibleChange): boolean {
   return shares.some(({ share }) => Math.abs(share - (shares[0]?.share ?? 0)) > minChange);
 }

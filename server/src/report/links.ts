@@ -6,7 +6,7 @@ import type { ReportAction } from '../protocol/report-action';
 import type { ReportTab } from '../protocol/requests';
 import { html, type Markup } from './markup';
 
-export interface Links {
+export interface PageLinks {
   /**
    * Returns the link to a file, or undefined if the file cannot be linked. This function is set only for a saved
    * page, which is written to a file and opened in a browser. It is undefined in an editor, which creates its own
@@ -38,7 +38,7 @@ export interface ChosenFailure {
 }
 
 /** The context with which a section of a page is drawn. */
-export interface View extends Links {
+export interface View extends PageLinks {
   readonly language: Language;
   /** Set if the page shows a simulated failure and lets the user fail more domains. */
   readonly down?: ChosenFailure | undefined;
@@ -71,7 +71,7 @@ const editorRequestLabels = {
 export function placeLink(
   path: string,
   position: Position,
-  { hrefOf, isProposal }: Links,
+  { hrefOf, isProposal }: PageLinks,
   text?: string,
 ): Markup {
   const fileName = path.split('/').at(-1);

@@ -4,12 +4,12 @@
  */
 import { type Language, tr, trAs, translate } from '#core/base';
 import { type ClusterReport, isReportOf, type ReportData } from '#core/model';
-import type { ReportTab, Shown } from '../protocol/requests';
+import type { ReportTab, ShownSimulations } from '../protocol/requests';
 import { allClustersScreen, allClustersSection, type ClusterLink } from './all-clusters/section';
 import { clusterSection } from './cluster';
 import type { ProposedReport } from './compare/version';
 import { findingList } from './findings';
-import { type Links, tabLink, type View } from './links';
+import { type PageLinks, tabLink, type View } from './links';
 import type { ShownMaintenance } from './maintenance/section';
 import { html, type Markup, trusted } from './markup';
 import { pageScript } from './script';
@@ -34,7 +34,7 @@ const messages = {
   otherFiles: tr('Other files'),
 };
 
-export interface PageOptions extends Links, Pick<View, 'down' | 'folds'> {
+export interface PageOptions extends PageLinks, Pick<View, 'down' | 'folds'> {
   /** The tab to open. The default is the simulation's tab, or else the overview or the cluster list. */
   readonly tab?: ReportTab | undefined;
   /** Where the clusters were found, if there are several. */
@@ -50,7 +50,7 @@ export interface PageOptions extends Links, Pick<View, 'down' | 'folds'> {
 export function reportPage(
   data: ReportData,
   { tab, proposed, maintenance, subject, ...links }: PageOptions = {},
-  shownRuns?: Shown,
+  shownRuns?: ShownSimulations,
 ): string {
   const { language, clusters, otherFiles, madeBy } = data;
   const hasOneCluster = clusters.length === 1 && data.overview === undefined;

@@ -6,7 +6,7 @@ import { deadLinksIn, zoneRemarkWithout } from '#core/present';
 import {
   type DrawingAppearance,
   idsOfScope,
-  type NodeState,
+  type NodeAppearance,
   nodeStates,
   stateOfFill,
 } from './picture/appearance';
@@ -21,7 +21,7 @@ const messages = {
 /** The state in the drawing for each state of a real node. */
 const drawnStates = { down: 'failed', leaving: 'impaired', gone: 'outside' } as const;
 
-function stateOf({ state, isLowOnSpace }: SeenNode): NodeState | undefined {
+function stateOf({ state, isLowOnSpace }: SeenNode): NodeAppearance | undefined {
   return state === undefined ? isLowOnSpace && 'low' : drawnStates[state];
 }
 

@@ -3,7 +3,7 @@
 import type { Language } from '#core/base';
 import { chosenRemedy, type Remedy, type RemedyKind, type SizeResult } from '#core/model';
 import { inlineMarkdown, reasonMarkdown, tableMarkdown } from '#core/present';
-import { type Block, requestOf } from './request/content';
+import { type RequestBlock, requestOf } from './request/content';
 
 /** Returns the request for one remedy. `chosen` is the remedy or its kind. */
 export function purchaseRequest(
@@ -14,7 +14,7 @@ export function purchaseRequest(
 ): string {
   const remedy = typeof chosen === 'object' ? chosen : chosenRemedy(size, chosen);
   const { title, lead, order, sections } = requestOf({ deployed: size, remedy, metGoal }, language);
-  const markdownOf = (block: Block) => {
+  const markdownOf = (block: RequestBlock) => {
     if (typeof block === 'string') return inlineMarkdown(block);
     if ('columns' in block) return tableMarkdown(block, language);
     return 'title' in block

@@ -12,8 +12,8 @@ import {
   type SimulatedEvent,
   type SimulateResult,
 } from '#core/model';
-import type { Point, Tick } from './chart';
-import { allCurves, hasVisibleChange, type Shares } from './curves';
+import type { ChartPoint, Tick } from './chart';
+import { allCurves, hasVisibleChange, type ShareCurve } from './curves';
 
 const messages = {
   low: tr('low on space'),
@@ -108,7 +108,7 @@ export function sliderStopsOf(runs: readonly SimulateResult[]): number[] {
  */
 export function worstTime({ client, curve, absences, horizonMs }: SimulateResult): number {
   // Returns the time of a curve's maximum. Here and below, -1 means that there is no such time.
-  const peakTimeOf = (shares: Shares) =>
+  const peakTimeOf = (shares: ShareCurve) =>
     shares.reduce((highest, point) => (point.share > highest.share ? point : highest), { tMs: -1, share: 0 })
       .tMs;
   const missingCopiesPeakMs = peakTimeOf(
@@ -140,7 +140,7 @@ export function axisPositionOf(stops: readonly number[], tMs: number): number {
   return to === undefined ? 1 : (index + (tMs - from) / (to - from)) / (stops.length - 1);
 }
 
-export function pointsOf(stops: readonly number[], shares: Shares): Point[] {
+export function pointsOf(stops: readonly number[], shares: ShareCurve): ChartPoint[] {
   return shares.map(({ tMs, share }) => ({ x: axisPositionOf(stops, tMs), y: share }));
 }
 

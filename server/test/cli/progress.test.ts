@@ -1,14 +1,14 @@
 import { strict as assert } from 'node:assert';
 import { stripVTControlCharacters } from 'node:util';
 import { Meanwhile } from '#server/cli/meanwhile';
-import { Progress } from '../../src/cli/progress';
+import { ProgressLine } from '../../src/cli/progress';
 
 describe('the progress of a long run', () => {
   /** Every 100 ms so far; `share` of the whole, or no share. */
   const said = (seconds: number, share?: (ms: number) => number) => {
     const lines: string[] = [];
     let now = 7000;
-    const progress = new Progress('region.json', { err: (text) => lines.push(text), nowMs: () => now });
+    const progress = new ProgressLine('region.json', { err: (text) => lines.push(text), nowMs: () => now });
     for (let ms = 0; ms <= seconds * 1000; ms += 100) {
       now = 7000 + ms;
       progress.report(share?.(ms));

@@ -5,7 +5,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import type * as lsp from 'vscode-languageserver';
 import type { ClustersAnswer, OverviewPage, OverviewRowsAnswer } from '#server/protocol/clusters';
 import type { DesignAnswer } from '#server/protocol/design';
-import type { ImportAnswer } from '#server/protocol/import';
+import type { ImportResponse } from '#server/protocol/import';
 import type { PlanForm } from '#server/protocol/plan-form';
 import type * as custom from '#server/protocol/requests';
 import { commands } from '#server/protocol/requests';
@@ -319,7 +319,8 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
     }
   },
   async 'regionwise/import'(method) {
-    const ask = (text: string, quiet = false) => client.request<ImportAnswer | null>(method, { text, quiet });
+    const ask = (text: string, quiet = false) =>
+      client.request<ImportResponse | null>(method, { text, quiet });
     for (const quiet of [false, true]) {
       const answer = await ask(display, quiet);
       assert.ok(answer !== null && 'files' in answer);

@@ -1,4 +1,4 @@
-import type { Field } from '#core/input/schemas/tiup/field';
+import type { TopologyField } from '#core/input/schemas/tiup/field';
 import { mapSections, serverSections } from '#core/input/schemas/tiup/topology';
 
 /** A topology as JSON Schema (draft-07): what a server of schemas can be told of what we know of its shape. */
@@ -19,12 +19,12 @@ export function topologySchema(): object {
   };
 }
 
-function mapOf(fields: readonly Field[]) {
+function mapOf(fields: readonly TopologyField[]) {
   const properties = fields.map((field) => [field.name, { description: field.name, ...typeOf(field) }]);
   return { type: 'object', additionalProperties: false, properties: Object.fromEntries(properties) };
 }
 
-function typeOf({ type }: Field): object {
+function typeOf({ type }: TopologyField): object {
   switch (type) {
     case 'string':
       return { type: 'string' };

@@ -2,7 +2,7 @@
 import Ajv, { type ValidateFunction } from 'ajv';
 import { parseAllDocuments } from 'yaml';
 import type { Json } from '#core/base/text/json/value';
-import { isKindOf, type Schema, schemaOf, schemaRow } from '#core/input/schemas/operator/schema';
+import { isKindOf, type OpenApiSchema, schemaOf, schemaRow } from '#core/input/schemas/operator/schema';
 
 /** `unreadable`: no YAML. `foreign`: no object of TiDB Operator. */
 export type Answer = 'accepted' | 'refused' | 'unreadable' | 'foreign';
@@ -32,9 +32,9 @@ function text(object: Json, key: string): string {
 }
 
 const ajv = new Ajv({ strict: false, logger: false, formats: {}, validateFormats: false, inlineRefs: false });
-const validators = new Map<Schema, ValidateFunction>();
+const validators = new Map<OpenApiSchema, ValidateFunction>();
 
-function validator(schema: Schema): ValidateFunction {
+function validator(schema: OpenApiSchema): ValidateFunction {
   const known = validators.get(schema) ?? ajv.compile(toJsonSchema(schema));
   validators.set(schema, known);
   return known;
@@ -53,7 +53,7 @@ function referenceTo(row: number): object {
 }
 
 /** A structural schema as JSON Schema. What the schema does not name is refused, unless it is kept. */
-function toJsonSchema(schema: Schema): object {
+function toJsonSchema(schema: OpenApiSchema): object {
   const { type, fields, values, items, nullable, anyFields, listMapKeys, set, rules, ...same } = schema;
   const one = type === 'int-or-string' ? ['integer', 'string'] : type === undefined ? [] : [type];
   const named = Object.entries(fields ?? {}).map(([name, row]) => [name, referenceTo(row)]);

@@ -6,11 +6,11 @@ import type { Peer, Region } from '#core/engines/placement/model/region';
 import {
   constraintOperators,
   type LabelConstraint,
-  type Rule,
+  type PdRule,
   ruleRoles,
 } from '#core/engines/placement/model/rule';
 import { blankStore, type Store } from '#core/engines/placement/model/store';
-import type { Groups } from '#core/engines/placement/rules/order';
+import type { RuleGroups } from '#core/engines/placement/rules/order';
 import { ruleList, ruleView } from '#core/engines/placement/rules/rule-list';
 import type { ConstraintJson, GroupJson, PdCase, PeerJson, RegionJson, RuleJson, StoreJson } from './case';
 import { parseDuration } from './go-duration';
@@ -103,7 +103,7 @@ export function loadStore(json: StoreJson): Store {
 }
 
 /** A rule that PD holds; one that it would refuse is loaded by the kinds that ask for its refusal. */
-export function loadRule(json: RuleJson): Rule {
+export function loadRule(json: RuleJson): PdRule {
   return {
     groupId: json.group_id,
     id: json.id,
@@ -134,7 +134,7 @@ function oneOf<T extends string>(known: readonly T[], text: string): T | undefin
 }
 
 /** Groups are listed beside the rules, or each rule carries its own. */
-export function loadGroups(groups: readonly GroupJson[], rules: readonly RuleJson[]): Groups {
+export function loadGroups(groups: readonly GroupJson[], rules: readonly RuleJson[]): RuleGroups {
   const all = [...rules.flatMap(({ group }) => group ?? []), ...groups];
   return new Map(all.map(({ id, index = 0, override = false }) => [id, { id, index, override }] as const));
 }

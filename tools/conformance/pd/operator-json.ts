@@ -1,6 +1,6 @@
 /** Operators as the cases write them. */
 import type { Operator } from '#core/engines/placement/model/operator';
-import type { Step } from '#core/engines/placement/model/step';
+import type { OperatorStep } from '#core/engines/placement/model/step';
 import type { JsonObject } from './case';
 
 export function operatorJson(operator: Operator): JsonObject {
@@ -16,7 +16,7 @@ export function operatorJson(operator: Operator): JsonObject {
 
 const flag = (name: string, isSet: boolean): JsonObject => (isSet ? { [name]: true } : {});
 
-function stepJson(step: Step): JsonObject {
+function stepJson(step: OperatorStep): JsonObject {
   const { type } = step;
   switch (step.type) {
     case 'TransferLeader': {

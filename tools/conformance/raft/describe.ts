@@ -1,13 +1,13 @@
 /** Raft's data as the reference prints it. */
 
-import { type Entry, EntryType } from '#core/engines/raft/log/entry';
-import type { Snapshot } from '#core/engines/raft/log/snapshot';
+import { EntryType, type LogEntry } from '#core/engines/raft/log/entry';
+import type { RaftSnapshot } from '#core/engines/raft/log/snapshot';
 import { ChangeType, type ConfChange, Transition } from '#core/engines/raft/membership/conf-change';
 import type { Configuration, ConfState } from '#core/engines/raft/membership/configuration';
-import { appendThread, applyThread, type Message, MessageType, none } from '#core/engines/raft/message';
+import { appendThread, applyThread, MessageType, none, type RaftMessage } from '#core/engines/raft/message';
 import type { Ready } from '#core/engines/raft/ready';
-import { Role } from '#core/engines/raft/role';
-import { type Progress, ProgressState, type WindowLimits } from '#core/engines/raft/tracker/progress';
+import { RaftRole } from '#core/engines/raft/role';
+import { type MemberProgress, ProgressState, type WindowLimits } from '#core/engines/raft/tracker/progress';
 
 /** Ids are hexadecimal, except where a number stands for itself. */
 export function hex(id: number): string {
@@ -24,8 +24,8 @@ export function messageTypeName(type: MessageType): string {
   return `Msg${MessageType[type]}`;
 }
 
-export function roleName(role: Role): string {
-  return `State${Role[role]}`;
+export function roleName(role: RaftRole): string {
+  return `State${RaftRole[role]}`;
 }
 
 const changeNames = new Map([
@@ -68,13 +68,13 @@ export function confChange(change: ConfChange, type: EntryType): string {
   return `transition:ConfChangeTransition${Transition[change.transition]}${list}`;
 }
 
-export function entry({ term, index, type, data, change }: Entry): string {
+export function entry({ term, index, type, data, change }: LogEntry): string {
   const payload =
     type === EntryType.Normal ? quoted(String(data ?? '')) : change === null ? '' : changes(change);
   return `${term}/${index} Entry${EntryType[type]}${payload === '' ? '' : ` ${payload}`}`;
 }
 
-export function entryLines(entries: readonly Entry[]): string {
+export function entryLines(entries: readonly LogEntry[]): string {
   return entries.map((one) => `${entry(one)}\n`).join('');
 }
 
@@ -105,11 +105,11 @@ export function confState(state: ConfState): string {
   return `Voters:${list(voters)} VotersOutgoing:${list(votersOutgoing)} Learners:${list(learners)} LearnersNext:${list(learnersNext)} AutoLeave:${autoLeave}`;
 }
 
-export function snapshot({ index, term, confState: state }: Snapshot): string {
+export function snapshot({ index, term, confState: state }: RaftSnapshot): string {
   return `Index:${index} Term:${term} ConfState:${confState(state)}`;
 }
 
-export function message(one: Message, indent = ''): string {
+export function message(one: RaftMessage, indent = ''): string {
   const { from, to, type, term, logTerm, index, commit, vote, entries, responses } = one;
   const parts = [
     `${target(from)}->${target(to)} ${messageTypeName(type)} Term:${term} Log:${logTerm}/${index}`,
@@ -152,7 +152,7 @@ export function ready(one: Ready): string {
   return parts.length === 0 ? '<empty Ready>' : `Ready MustSync=${one.mustSync}:\n${parts.join('')}`;
 }
 
-export function progress(one: Progress, limits: WindowLimits): string {
+export function progress(one: MemberProgress, limits: WindowLimits): string {
   const parts = [`State${ProgressState[one.state]} match=${one.match} next=${one.next}`];
   if (one.isLearner) parts.push('learner');
   if (one.isPaused) parts.push('paused');
@@ -164,7 +164,7 @@ export function progress(one: Progress, limits: WindowLimits): string {
 }
 
 /** Ascending by id, which is decimal here. */
-export function progressLines(all: readonly Progress[], limits: WindowLimits): string {
+export function progressLines(all: readonly MemberProgress[], limits: WindowLimits): string {
   return all.map((one) => `${one.id}: ${progress(one, limits)}\n`).join('');
 }
 

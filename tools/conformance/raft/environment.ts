@@ -1,16 +1,16 @@
 /** The nodes, queues and output of one interaction file. */
 
 import { createNode } from '#core/engines/raft/create';
-import type { Entry } from '#core/engines/raft/log/entry';
+import type { LogEntry } from '#core/engines/raft/log/entry';
 import { MemoryStorage } from '#core/engines/raft/log/memory-storage';
-import type { Snapshot } from '#core/engines/raft/log/snapshot';
+import type { RaftSnapshot } from '#core/engines/raft/log/snapshot';
 import type { HardState } from '#core/engines/raft/log/storage';
 import type { ConfState } from '#core/engines/raft/membership/configuration';
-import { appendThread, isLocalThread, type Message } from '#core/engines/raft/message';
+import { appendThread, isLocalThread, type RaftMessage } from '#core/engines/raft/message';
 import type { RaftNode } from '#core/engines/raft/node';
 import { advance, takeReady } from '#core/engines/raft/ready';
 import { applyConfChange } from '#core/engines/raft/reconfigure';
-import type { Settings } from '#core/engines/raft/settings';
+import type { RaftSettings } from '#core/engines/raft/settings';
 import { step } from '#core/engines/raft/step';
 import { StepResult } from '#core/engines/raft/step-result';
 import * as describe from './describe';
@@ -18,11 +18,11 @@ import { type Level, levels, sentenceOf } from './sentences';
 
 /** A storage whose newest snapshot is the state machine's newest state. */
 class HistoryStorage extends MemoryStorage {
-  constructor(private readonly history: readonly Snapshot[]) {
+  constructor(private readonly history: readonly RaftSnapshot[]) {
     super();
   }
 
-  override snapshot(): Snapshot | null {
+  override snapshot(): RaftSnapshot | null {
     return this.history.at(-1) ?? null;
   }
 }
@@ -32,9 +32,9 @@ export interface Member {
   readonly node: RaftNode;
   readonly storage: MemoryStorage;
   /** The state machine after every entry: a text that grows by each payload. */
-  readonly history: Snapshot[];
-  readonly appendWork: Message[];
-  readonly applyWork: Message[];
+  readonly history: RaftSnapshot[];
+  readonly appendWork: RaftMessage[];
+  readonly applyWork: RaftMessage[];
 }
 
 /** Text that goes where the expected output is compared. */
@@ -85,7 +85,7 @@ export class Environment {
   readonly output = new Output();
   readonly members: Member[] = [];
   /** Under way, oldest first. */
-  messages: Message[] = [];
+  messages: RaftMessage[] = [];
 
   member(id: number): Member {
     const member = this.members[id - 1];
@@ -94,12 +94,12 @@ export class Environment {
   }
 
   /** A node that starts from a snapshot, or empty. */
-  addNode(settings: Settings, snapshot: Snapshot | undefined): void {
+  addNode(settings: RaftSettings, snapshot: RaftSnapshot | undefined): void {
     const id = this.members.length + 1;
-    const history: Snapshot[] = [snapshot ?? emptySnapshot];
+    const history: RaftSnapshot[] = [snapshot ?? emptySnapshot];
     const storage = new HistoryStorage(history);
     if (snapshot !== undefined) storage.applySnapshot(snapshot);
-    const observer: Settings['observer'] = (event) => {
+    const observer: RaftSettings['observer'] = (event) => {
       const sentence = sentenceOf(event, settings);
       if (sentence !== undefined) this.output.log(sentence.level, sentence.text);
     };
@@ -148,7 +148,7 @@ export class Environment {
     this.process(message, () => apply(member, message.entries));
   }
 
-  private process(message: Message, work: () => void): void {
+  private process(message: RaftMessage, work: () => void): void {
     const { responses } = message;
     this.output.write(`Processing:\n${describe.message({ ...message, responses: [] })}\n`);
     work();
@@ -157,7 +157,7 @@ export class Environment {
   }
 
   /** Takes out the messages to a node; those between a node and its own threads are never dropped. */
-  private takeMessages(to: number, type: string | undefined, drop: boolean): Message[] {
+  private takeMessages(to: number, type: string | undefined, drop: boolean): RaftMessage[] {
     const taken = this.messages.filter(
       (message) =>
         message.to === to &&
@@ -192,17 +192,17 @@ const nobody: ConfState = {
   learnersNext: [],
   autoLeave: false,
 };
-const emptySnapshot: Snapshot = { index: 0, term: 0, confState: nobody, data: '' };
+const emptySnapshot: RaftSnapshot = { index: 0, term: 0, confState: nobody, data: '' };
 
-function isLocal({ from, to }: Message): boolean {
+function isLocal({ from, to }: RaftMessage): boolean {
   return from === to || isLocalThread(from) || isLocalThread(to);
 }
 
 function write(
   { storage }: Member,
   hardState: HardState | null,
-  entries: readonly Entry[],
-  snapshot: Snapshot | null,
+  entries: readonly LogEntry[],
+  snapshot: RaftSnapshot | null,
 ): void {
   if (hardState !== null) storage.saveHardState(hardState);
   if (snapshot === null) {
@@ -215,7 +215,7 @@ function write(
   }
 }
 
-function apply({ node, history }: Member, entries: readonly Entry[]): void {
+function apply({ node, history }: Member, entries: readonly LogEntry[]): void {
   for (const { index, term, data, change } of entries) {
     const before = history.at(-1) ?? emptySnapshot;
     let { confState } = before;

@@ -10,7 +10,7 @@ import {
 import { type ConfChange, Transition } from '#core/engines/raft/membership/conf-change';
 import { MessageType, newMessage } from '#core/engines/raft/message';
 import { hasReady } from '#core/engines/raft/ready';
-import { etcdSettings, type Settings } from '#core/engines/raft/settings';
+import { etcdSettings, type RaftSettings } from '#core/engines/raft/settings';
 import type { StepResult } from '#core/engines/raft/step-result';
 import { campaign, tick } from '#core/engines/raft/tick';
 import { type Block, datadrivenSuite, idsOf, parseBoolean, valuesOf, wholeNumber } from './datadriven';
@@ -83,7 +83,7 @@ function check(result: StepResult): void {
 }
 
 /** The traces' settings where `add-nodes` says nothing else. */
-const traceSettings: Settings = {
+const traceSettings: RaftSettings = {
   ...etcdSettings,
   electionTicks: 3,
   heartbeatTicks: 1,
@@ -98,7 +98,7 @@ function addNodes(environment: Environment, block: Block): void {
   const flag = (key: string) => parseBoolean(last(key) ?? 'false');
   const inflight = last('inflight');
   const committedBytes = last('max-committed-size-per-ready');
-  const settings: Settings = {
+  const settings: RaftSettings = {
     ...traceSettings,
     maxInflightMessages: inflight === undefined ? traceSettings.maxInflightMessages : wholeNumber(inflight),
     maxApplyingBytes:

@@ -1,6 +1,6 @@
 /** The reference's log: one sentence an event. */
 import type { RaftEvent } from '#core/engines/raft/events';
-import { Role } from '#core/engines/raft/role';
+import { RaftRole } from '#core/engines/raft/role';
 import type { WindowLimits } from '#core/engines/raft/tracker/progress';
 import { confChange, configuration, hex, messageTypeName, progress, roleName } from './describe';
 
@@ -28,10 +28,10 @@ type Sentences = {
 };
 
 const roles = new Map([
-  [Role.Follower, 'follower'],
-  [Role.Candidate, 'candidate'],
-  [Role.PreCandidate, 'pre-candidate'],
-  [Role.Leader, 'leader'],
+  [RaftRole.Follower, 'follower'],
+  [RaftRole.Candidate, 'candidate'],
+  [RaftRole.PreCandidate, 'pre-candidate'],
+  [RaftRole.Leader, 'leader'],
 ]);
 
 type VoteSeen = Of<'vote-cast' | 'vote-refused' | 'vote-ignored'>;

@@ -1,7 +1,7 @@
 /** How the playground applies the edit of an action. */
 
 import type { LSPClient } from '@codemirror/lsp-client';
-import type { ActionHost, FileChange } from '../../../extension/webview/acts/actions';
+import type { ActionFileChange, ActionHost } from '../../../extension/webview/acts/actions';
 import {
   type ActionEdit,
   type ReportActionAnswer,
@@ -49,12 +49,12 @@ function download(name: string, text: string, type: string): void {
 }
 
 /** Tells whether all files still have the texts that the changes were made for. */
-export function areCurrent(client: LSPClient, changes: readonly FileChange[]): boolean {
+export function areCurrent(client: LSPClient, changes: readonly ActionFileChange[]): boolean {
   client.sync();
   return changes.every(({ uri, version }) => (client.workspace.getFile(uri)?.version ?? null) === version);
 }
 
-function apply(editors: Editors, changes: readonly FileChange[], words: ActionEdit['words']): void {
+function apply(editors: Editors, changes: readonly ActionFileChange[], words: ActionEdit['words']): void {
   const files = changes.map(({ uri, edits }) => {
     const before = editors.textOf(uri);
     editors.edit(uri, edits);

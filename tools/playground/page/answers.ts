@@ -6,7 +6,7 @@ import type { PageMessage, PageUpdate, ReportUpdate } from '../../../extension/w
 import {
   type Run,
   type ScenariosAnswer,
-  type Shown,
+  type ShownSimulations,
   scenariosRequest,
 } from '../../../server/src/protocol/requests';
 import { failedParts, failsParts } from '../../../server/src/protocol/run-name';
@@ -29,7 +29,7 @@ interface Elements {
 }
 
 /** Adds the part that was chosen in the menu to those that are down. Any other run takes their place. */
-function withFailure(shown: Shown | undefined, run: Run): Shown {
+function withFailure(shown: ShownSimulations | undefined, run: Run): ShownSimulations {
   const isAdded =
     shown !== undefined &&
     failsParts(shown) &&
@@ -102,7 +102,7 @@ export class Answers implements ReportEditor {
     this.menu.offer([], undefined);
   }
 
-  async draw(shown: Shown | undefined, answer?: Answer): Promise<void> {
+  async draw(shown: ShownSimulations | undefined, answer?: Answer): Promise<void> {
     this.editors.draw(hintsAt(answer ?? {}));
     if (answer === undefined) return;
     this.elements.message.textContent = '';

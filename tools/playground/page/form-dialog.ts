@@ -1,5 +1,5 @@
 import type { LSPClient } from '@codemirror/lsp-client';
-import { FormHost, type Inputs } from '../../../extension/webview/form/host';
+import { FormHost, type FormInputs } from '../../../extension/webview/form/host';
 import {
   type PlanFormAnswer,
   type PlanFormParams,
@@ -20,7 +20,7 @@ export class FormDialog {
   private readonly dialog = byId<HTMLDialogElement>('form');
   private readonly frame: ReportFrame;
   /** The inputs that are not in a plan, by topology. */
-  private readonly unwritten = new Map<string, Inputs>();
+  private readonly unwritten = new Map<string, FormInputs>();
   private host: FormHost | undefined;
 
   constructor(

@@ -3,7 +3,7 @@ import { keymap } from '@codemirror/view';
 import type { BaseLanguage } from '#core/base';
 import { Actions } from '../../../extension/webview/acts/actions';
 import { type DesignAnswer, newClusterWish } from '../../../server/src/protocol/design';
-import { type ImportAnswer, type ImportParams, importRequest } from '../../../server/src/protocol/import';
+import { type ImportParams, type ImportResponse, importRequest } from '../../../server/src/protocol/import';
 import type { InitializationOptions } from '../../../server/src/protocol/initialization';
 import {
   type NewPlanAnswer,
@@ -139,7 +139,7 @@ async function turnTo(opened: Opened, tab?: 'design'): Promise<void> {
 
 /** Pasted output of a cluster becomes its files. Any other text stays as it is. */
 async function importPasted(text: string): Promise<void> {
-  const answer = await client.request<ImportParams, ImportAnswer | null>(importRequest, {
+  const answer = await client.request<ImportParams, ImportResponse | null>(importRequest, {
     text,
     quiet: true,
   });

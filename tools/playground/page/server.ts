@@ -6,12 +6,12 @@ import {
   type ReadFileAnswer,
   readFileRequest,
 } from '../../../server/src/protocol/files';
-import type { Settings } from '../../../server/src/protocol/requests';
+import type { EditorSettings } from '../../../server/src/protocol/requests';
 import { unpack } from './packed-text';
 
 /** What the language server asks of the page. */
 export interface Asked {
-  readonly settings: () => Settings;
+  readonly settings: () => EditorSettings;
   readonly listFolder: (params: ListFolderParams) => ListFolderAnswer;
 }
 

@@ -70,11 +70,11 @@ export interface ClusterState {
    */
   readonly masterKeys?: ReadonlyMap<string, MasterKey>;
   /** The progress of a recovery from a lost PD majority or lost Region quorums. Undefined until a recovery begins. */
-  readonly recovery?: Recovery;
+  readonly recovery?: RecoveryProgress;
 }
 
 /** The progress of a recovery. Nodes are named by their ids. */
-export interface Recovery {
+export interface RecoveryProgress {
   /** The nodes that the recovery has stopped and not yet started again. */
   readonly stopped?: readonly string[];
   /** PD's members. Undefined while they are still the members in the description. */
@@ -97,8 +97,8 @@ export interface Action {
   readonly commands: (access: ClusterAccess) => readonly string[];
   /** Returns the new state, or a refusal if PD, TiDB, TiUP or Kubernetes would refuse the commands. */
   readonly apply: (state: ClusterState) => ActionResult;
-  /** Returns the actions that restore `before`, or a `Loss` if the action cannot be undone. */
-  readonly undo: (before: ClusterState) => readonly Action[] | Loss;
+  /** Returns the actions that restore `before`, or an `ActionDamage` if the action cannot be undone. */
+  readonly undo: (before: ClusterState) => readonly Action[] | ActionDamage;
   /** Set on an undo action that stops working once the original step has finished. The message says why. */
   readonly expires?: Message;
   /** True if the commands may run only after those of the step's earlier such actions have succeeded. */
@@ -106,7 +106,7 @@ export interface Action {
 }
 
 /** Describes what an action destroys and no command can restore. */
-export interface Loss {
+export interface ActionDamage {
   readonly destroys: Message;
   /** Set if files on a disk are destroyed. It names their owner, such as `Grafana`. */
   readonly dataOf?: string;
@@ -119,10 +119,10 @@ const unknownOldValue = tr(
 );
 
 /**
- * Returns the `Loss` for overwriting a value that is in none of the files. `read` is a statement or command that prints
+ * Returns the `ActionDamage` for overwriting a value that is in none of the files. `read` is a statement or command that prints
  * the value.
  */
-export function lossOfUnknownValue(name: string, read: string): Loss {
+export function lossOfUnknownValue(name: string, read: string): ActionDamage {
   return { destroys: message(unknownOldValue, { name, read }), isNoted: true };
 }
 

@@ -74,7 +74,7 @@ export function pdCommandsWithOutput(access: ClusterAccess, command: string, sou
 }
 
 /** Identifies a store by its address, and by PD's id if a dump has the id. */
-export interface StoreName {
+export interface StoreHandle {
   readonly address: string;
   readonly id?: number | undefined;
 }
@@ -83,7 +83,7 @@ export interface StoreName {
  * Returns PD's ids of the stores as one comma-separated word. If an id is unknown, the shell function `store_id` from
  * `setup.ts` asks PD when the command runs.
  */
-export function storeIdsWord(access: ClusterAccess, stores: readonly StoreName[]): string {
+export function storeIdsWord(access: ClusterAccess, stores: readonly StoreHandle[]): string {
   const addressOf = (address: string) =>
     access.platform === 'kubernetes' ? podAddressWord(access, address) : shellWord(hostPort(address));
   return stores.every(({ id, address }) => id !== undefined && !access.podVariables?.has(address))
@@ -92,12 +92,12 @@ export function storeIdsWord(access: ClusterAccess, stores: readonly StoreName[]
 }
 
 /** Returns TiUP's stores as arguments for the shell function `store_values` and its callers. */
-export function storeWords(stores: readonly StoreName[]): string {
+export function storeWords(stores: readonly StoreHandle[]): string {
   return stores.map(({ id, address }) => id ?? shellWord(hostPort(address))).join(' ');
 }
 
 /** Returns a command that fails unless a field of `pd-ctl store` matches `pattern` for each of TiUP's stores. */
-export function expectStores(stores: readonly StoreName[], field: string, pattern: string): string {
+export function expectStores(stores: readonly StoreHandle[], field: string, pattern: string): string {
   return `stores_have ${field} ${shellWord(pattern)} ${storeWords(stores)}`;
 }
 
@@ -105,7 +105,7 @@ export function expectStores(stores: readonly StoreName[], field: string, patter
  * Returns the commands that cancel the removal of an Offline store. pd-ctl has `cancel-delete` since v6.1.0, so older
  * versions need curl. An unknown version counts as recent.
  */
-export function cancelRemoval(access: ClusterAccess, store: StoreName): string[] {
+export function cancelRemoval(access: ClusterAccess, store: StoreHandle): string[] {
   const hasCancelDelete = access.version === '' || atLeast(access.version, 'v6.1.0');
   const curl = `${access.platform === 'kubernetes' ? `${execInPdPod(access)} ` : ''}curl -fgsS -X POST${tlsFlags(access)}`;
   const id = storeIdsWord(access, [store]);

@@ -4,7 +4,7 @@
  * overrides it meanwhile. This was run on PD v8.5.0.
  */
 
-import type { Rule } from '../../engines/placement/model/rule';
+import type { PdRule } from '../../engines/placement/model/rule';
 import { defaultRules } from '../../engines/placement/rules/default-rules';
 import { type Action, type ActionResult, commandLines } from './action';
 import { pdCommand, pdCommandsWithOutput } from './pd-ctl';
@@ -18,12 +18,12 @@ export interface ReplicationEdit {
   readonly old: string;
 }
 
-export const isDefaultRule = (rule: Rule) => ruleKey(rule) === 'pd/default';
+export const isDefaultRule = (rule: PdRule) => ruleKey(rule) === 'pd/default';
 
-export const coversAllKeys = ({ startKey, endKey }: Rule) => startKey === '' && endKey === '';
+export const coversAllKeys = ({ startKey, endKey }: PdRule) => startKey === '' && endKey === '';
 
 /** Returns an action that makes the edits in turn, and leaves `rules`, which PD has, in force at every moment. */
-export function setBesideRules(edits: readonly ReplicationEdit[], rules: readonly Rule[]): Action {
+export function setBesideRules(edits: readonly ReplicationEdit[], rules: readonly PdRule[]): Action {
   const actions = withMatchingDefault(
     rules.filter(({ groupId }) => groupId === 'pd'),
     edits.map(({ name, text }) => setPdSetting(`replication.${name}`, text)),
@@ -40,7 +40,7 @@ export function setBesideRules(edits: readonly ReplicationEdit[], rules: readonl
 }
 
 /** Surrounds `actions` with those that set `pd/default` aside, and bring it back. `group` has the rules of `pd`. */
-function withMatchingDefault(group: readonly Rule[], actions: readonly Action[]): readonly Action[] {
+function withMatchingDefault(group: readonly PdRule[], actions: readonly Action[]): readonly Action[] {
   const candidates = group.filter(coversAllKeys);
   const cover =
     candidates.find(({ override }) => override) ?? candidates.find(isDefaultRule) ?? candidates[0];

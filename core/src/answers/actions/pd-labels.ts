@@ -4,11 +4,11 @@ import { atLeast } from '../../base/facts/versions';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import { withFigures } from '../../model/description/with-stores';
 import type { Action, ClusterAccess, ClusterState } from './action';
-import { pdCommand, type StoreName, storeIdsWord } from './pd-ctl';
+import { pdCommand, type StoreHandle, storeIdsWord } from './pd-ctl';
 import { shellWord } from './shell';
 
 /** A store together with the id of its node, which may differ from the store's address in PD. */
-export interface NodeStore extends StoreName {
+export interface NodeStore extends StoreHandle {
   readonly node: string;
 }
 
@@ -33,7 +33,7 @@ export function withReportedLabels(
   return { ...state, described };
 }
 
-function labelCommand(access: ClusterAccess, store: StoreName, args: readonly string[]): string {
+function labelCommand(access: ClusterAccess, store: StoreHandle, args: readonly string[]): string {
   return pdCommand(`store label ${storeIdsWord(access, [store])} ${args.map(shellWord).join(' ')}`);
 }
 

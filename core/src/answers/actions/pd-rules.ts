@@ -1,7 +1,7 @@
 /** Provides the actions on PD's placement rules. Each action is one request, which PD applies atomically. */
 
 import { message, tr } from '../../base/messages/message';
-import type { Rule, RuleGroup } from '../../engines/placement/model/rule';
+import type { PdRule, RuleGroup } from '../../engines/placement/model/rule';
 import { type BatchStep, changeRules, type RuleChange } from '../../engines/placement/rules/change';
 import type { RuleSet } from '../../engines/placement/rules/rule-set';
 import { ruleErrors } from '../../model/description/rule-errors';
@@ -16,12 +16,12 @@ const messages = {
 
 export const saveCommand = 'config placement-rules save';
 
-export function ruleKey({ groupId, id }: Rule): string {
+export function ruleKey({ groupId, id }: PdRule): string {
   return `${groupId}/${id}`;
 }
 
 /** Returns a rule in the JSON format of pd-ctl, without the fields that have PD's default values. */
-export function ruleJson(rule: Rule): object {
+export function ruleJson(rule: PdRule): object {
   const constraints = rule.labelConstraints.map(({ key, op, values }) => ({ key, op, values }));
   return {
     group_id: rule.groupId,
@@ -40,7 +40,7 @@ export function ruleJson(rule: Rule): object {
 }
 
 /** Returns an action that saves `rules` and deletes `dropped`. pd-ctl deletes a rule that is saved without a count. */
-export function saveRules(rules: readonly Rule[], dropped: readonly Rule[] = []): Action {
+export function saveRules(rules: readonly PdRule[], dropped: readonly PdRule[] = []): Action {
   const steps = [
     ...rules.map((rule): BatchStep => ({ action: 'add', rule })),
     ...dropped.map(({ groupId, id }): BatchStep => ({ action: 'delete', groupId, id, byPrefix: false })),

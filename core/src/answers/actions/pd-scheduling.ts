@@ -2,7 +2,7 @@
 
 import { message, tr } from '../../base/messages/message';
 import { type Action, type ClusterAccess, withEntry } from './action';
-import { pdCommand, type StoreName, storeIdsWord } from './pd-ctl';
+import { pdCommand, type StoreHandle, storeIdsWord } from './pd-ctl';
 import { shellWord } from './shell';
 
 const unknownOldValue = tr('The old value of {name} is unknown. Note it first.');
@@ -37,7 +37,7 @@ export function resumeScheduler(name: string): Action {
   return pdCtlAction(name, 'running', `scheduler resume ${shellWord(name)}`);
 }
 
-export function evictLeaders(store: StoreName): Action {
+export function evictLeaders(store: StoreHandle): Action {
   return pdCtlAction(
     `evict-leader-scheduler ${store.address}`,
     'running',
@@ -51,7 +51,7 @@ export function setStoreWeight(weights: string): Action {
 }
 
 /** Returns an action that deletes a store directly in PD, for a store that neither TiUP nor TiDB Operator manages. */
-export function deleteStore(store: StoreName): Action {
+export function deleteStore(store: StoreHandle): Action {
   return pdCtlAction(
     `state of ${store.address}`,
     'Offline',

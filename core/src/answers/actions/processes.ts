@@ -3,7 +3,7 @@
 import { majority } from '../../base/facts/majority';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import type { Node } from '../../model/description/nodes';
-import type { Action, ActionResult, ClusterAccess, ClusterState, Recovery } from './action';
+import type { Action, ActionResult, ClusterAccess, ClusterState, RecoveryProgress } from './action';
 import { withRevived } from './action';
 import { podCommands, showPods } from './kubectl';
 import { splitHostPort } from './mysql';
@@ -26,7 +26,7 @@ export function idsOf(nodes: readonly NodeName[]): string[] {
  * Returns the state with some fields of `recovery` replaced. `recovery` records how far the recovery from an outage
  * has got, such as the nodes that it has stopped.
  */
-export function withRecovery(state: ClusterState, changes: Recovery): ClusterState {
+export function withRecovery(state: ClusterState, changes: RecoveryProgress): ClusterState {
   return { ...state, recovery: { ...state.recovery, ...changes } };
 }
 

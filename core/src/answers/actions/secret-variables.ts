@@ -2,7 +2,7 @@
 
 import { hiddenValuesIn } from '../../base/secrets/in-commands';
 import type { Secret } from '../../base/secrets/in-tree';
-import type { Span } from '../../base/secrets/patterns/span';
+import type { SecretSpan } from '../../base/secrets/patterns/span';
 import { copyInFlowQuoted } from '../../base/text/edit/copy-yaml';
 import type { Json } from '../../base/text/json/value';
 import { parseFile } from '../../base/text/parse';
@@ -81,7 +81,7 @@ export class SecretVariables {
    * knows exactly what to put into it.
    */
   private quoted(owner: string, { scalar: { text }, spans, path }: Secret): string {
-    const whole: Span = { from: 0, to: text.length, path: [], isExact: true };
+    const whole: SecretSpan = { from: 0, to: text.length, path: [], isExact: true };
     const literal = (from: number, to?: number) =>
       printable(JSON.stringify(text.slice(from, to)).slice(1, -1));
     let [result, offset] = ['', 0];

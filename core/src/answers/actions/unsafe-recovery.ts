@@ -7,7 +7,7 @@ import { atLeast } from '../../base/facts/versions';
 import { message, tr } from '../../base/messages/message';
 import type { Action, ClusterAccess, ClusterState } from './action';
 import { kubectl } from './kubectl';
-import { pdCommand, type StoreName, storeIdsWord, tlsFlags } from './pd-ctl';
+import { pdCommand, type StoreHandle, storeIdsWord, tlsFlags } from './pd-ctl';
 import { accessForPod, podName } from './pods';
 import { irreversible, isRunning, pdServes, withRecovery } from './processes';
 import { hostPort, shellWord, withOutputCheck, wordOrVariable } from './shell';
@@ -24,7 +24,7 @@ const messages = {
 export const autoDetectSince = 'v6.3.0';
 
 /** Returns PD's ids of the stores, separated by commas, or undefined if an id is unknown. */
-function knownIds(stores: readonly StoreName[]): string | undefined {
+function knownIds(stores: readonly StoreHandle[]): string | undefined {
   return stores.every(({ id }) => id !== undefined) ? stores.map(({ id }) => id).join(',') : undefined;
 }
 
@@ -59,7 +59,7 @@ function applyOnline(state: ClusterState, failed: readonly string[]): ReturnType
  * Returns an action that reports the lost stores to PD, and waits until PD has records of all Regions again. PD marks
  * the stores as Tombstone. It refuses unknown stores, which can occur after pd-recover.
  */
-export function removeFailedStores(stores: readonly StoreName[]): Action {
+export function removeFailedStores(stores: readonly StoreHandle[]): Action {
   return {
     commands: (access) => onlineRecoveryCommands(storeIdsWord(access, stores)),
     apply: (state) => {
@@ -90,7 +90,7 @@ export function removeUnknownStores(liveStoreCount: number): Action {
 }
 
 /** Returns a command that prints the store ids for `removeFailedStoresOffline`, or no command if the ids are known. */
-export function showStoreIds(access: ClusterAccess, stores: readonly StoreName[]): string[] {
+export function showStoreIds(access: ClusterAccess, stores: readonly StoreHandle[]): string[] {
   return knownIds(stores) === undefined
     ? [`stores=${storeIdsWord(access, stores)} && echo "STORE_IDS=$stores"`]
     : [];
@@ -100,7 +100,7 @@ export function showStoreIds(access: ClusterAccess, stores: readonly StoreName[]
  * Returns an action that runs tikv-ctl. The user runs it on the machine of each remaining TiKV while that TiKV is
  * stopped. tikv-ctl has `--data-dir` since v5.1.
  */
-export function removeFailedStoresOffline(stores: readonly StoreName[]): Action {
+export function removeFailedStoresOffline(stores: readonly StoreHandle[]): Action {
   return {
     commands: ({ version }) => [
       `tikv-ctl ${atLeast(version, 'v5.1.0') ? `--data-dir "\${DATA_DIR:?}"` : `--db "\${DATA_DIR:?}"/db`} unsafe-recover remove-fail-stores -s ${knownIds(stores) ?? `"\${STORE_IDS:?}"`} --all-regions`,

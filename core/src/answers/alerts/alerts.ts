@@ -9,7 +9,7 @@ import { type Result, refused } from '../../base/result';
 import { printMostShare } from '../../base/units/print';
 import { leadDaysOf } from '../../input/formats/plan/period';
 import type { UnreadValue } from '../../input/formats/plan/plan';
-import type { MeasuredRole } from '../../input/import/prometheus/machines';
+import type { ScrapedRole } from '../../input/import/prometheus/machines';
 import { nodeCount } from '../../model/capacity/fleet';
 import { fleetInService } from '../../model/capacity/in-service';
 import { outOfService } from '../../model/description/absent-nodes';
@@ -19,9 +19,9 @@ import type { AlertName, AlertRule, AlertsResult } from '../../model/results/siz
 import { trouble, verdictOf } from '../../model/results/verdict';
 import { unreadForCounts } from '../conditions/unread';
 import { Expressions } from './expressions';
-import { cpuLimitOf, diskLimitOf, type Limit } from './limits';
+import { type AlertLimit, cpuLimitOf, diskLimitOf } from './limits';
 import { type Matcher, printMatchers } from './matchers';
-import type { Selection } from './selection';
+import type { AlertSelection } from './selection';
 
 const texts = {
   disk: tr('TiKV’s disks in {cluster} are more than {limit} full on average'),
@@ -56,7 +56,7 @@ const leastDaysAhead = 60;
 
 export interface AlertOptions {
   readonly language: Language;
-  readonly selection: Selection;
+  readonly selection: AlertSelection;
   /** The shell commands that measure the cluster, size it, and print these rules. */
   readonly commands: Readonly<Record<'measure' | 'size' | 'alerts', string>>;
 }
@@ -80,7 +80,7 @@ export function alertsOf(whole: Description, options: AlertOptions): Result<Aler
     ...(described === whole ? [] : [message(messages.onOrder)]),
   ];
 
-  function watch<Found extends Limit>(
+  function watch<Found extends AlertLimit>(
     rule: Pick<AlertRule, 'alert' | 'for' | 'severity'>,
     limit: Result<Found>,
     { template, args }: Message,
@@ -110,7 +110,7 @@ export function alertsOf(whole: Description, options: AlertOptions): Result<Aler
     message(texts.soon, { days }),
     () => expressions.fillAfter(days),
   );
-  const watchCpu = (alert: AlertName, role: MeasuredRole) =>
+  const watchCpu = (alert: AlertName, role: ScrapedRole) =>
     watch(
       { alert, for: '30m', severity: 'warning' },
       unread ?? (nodeCount(groups, role) === 0 ? refused(messages.noTidb) : cpuLimitOf(described, role)),

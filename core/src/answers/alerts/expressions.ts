@@ -3,7 +3,7 @@
  * metrics. TiFlash exports TiKV's metrics with the prefix `tiflash_proxy_`, and so never counts as a TiKV.
  */
 
-import { coresMetric, type MeasuredRole } from '../../input/import/prometheus/machines';
+import { coresMetric, type ScrapedRole } from '../../input/import/prometheus/machines';
 import type { CpuLimit } from './limits';
 import { type Matcher, printMatchers } from './matchers';
 
@@ -43,7 +43,7 @@ export class Expressions {
   }
 
   /** Returns the share of its cores that a component uses. */
-  cpu(role: MeasuredRole, { sharers, requestedCores }: CpuLimit): string {
+  cpu(role: ScrapedRole, { sharers, requestedCores }: CpuLimit): string {
     const cores = this.highest(this.select(coresMetric[role]));
     const busy = this.each(`rate(${this.select('process_cpu_seconds_total')}[5m])`);
     const reported = sharers === 1 ? `sum(${cores})` : `(sum(${cores}) / ${sharers})`;

@@ -7,7 +7,7 @@ import { paragraph } from '../../base/messages/punctuation';
 import { type Result, refused } from '../../base/result';
 import { printShare } from '../../base/units/print';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import type { MeasuredRole } from '../../input/import/prometheus/machines';
+import type { ScrapedRole } from '../../input/import/prometheus/machines';
 import { fleetInService } from '../../model/capacity/in-service';
 import { tooFewOf } from '../../model/capacity/judge';
 import { repairWayOf } from '../../model/capacity/losses/repair-way';
@@ -58,7 +58,7 @@ const notes = {
   lastTidb: tr('One failure can stop every TiDB, whatever the load. No alert warns of that.'),
 };
 
-export interface Limit {
+export interface AlertLimit {
   /** The share of all disks or cores of the component that may be taken, with all nodes up. */
   readonly share: number;
   /** What is at risk above it, in whole sentences. */
@@ -66,7 +66,7 @@ export interface Limit {
   readonly assumptions: readonly Message[];
 }
 
-export interface CpuLimit extends Limit {
+export interface CpuLimit extends AlertLimit {
   /** How many processes report each core as their own, on average. */
   readonly sharers: number;
   /** The mean request of Pods without a CPU limit. They report their Node's cores, but `size` counts only the request. */
@@ -76,7 +76,7 @@ export interface CpuLimit extends Limit {
 const rounded = (value: number) => Number(value.toPrecision(3));
 
 /** Returns the share of TiKV's disks that is not available at `holds.usedBytes`, or the reason why it is unknown. */
-export function diskLimitOf(described: Description): Result<Limit> {
+export function diskLimitOf(described: Description): Result<AlertLimit> {
   const { subject } = described.demand;
   const { equipped } = assumedHeadroomOf(described);
   const room = roomOf(equipped);
@@ -102,7 +102,7 @@ export function diskLimitOf(described: Description): Result<Limit> {
 }
 
 /** Returns the mean use of a component's cores at which its busiest node reaches the limit after the planned loss. */
-export function cpuLimitOf(described: Description, role: MeasuredRole): Result<CpuLimit> {
+export function cpuLimitOf(described: Description, role: ScrapedRole): Result<CpuLimit> {
   const { subject } = described.demand;
   const { equipped } = assumedHeadroomOf(described);
   const guessed = nodesWithoutCores(subject).filter((node) => node.role === role).length;

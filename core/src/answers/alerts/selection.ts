@@ -18,7 +18,7 @@ const notes = {
   ),
 };
 
-export interface Selection {
+export interface AlertSelection {
   readonly matchers: readonly Matcher[];
   /** The value of `--cluster` with which `import --prometheus` reads the same cluster. */
   readonly monitoredName: string | undefined;
@@ -28,7 +28,7 @@ export interface Selection {
 }
 
 /** Returns what selects the cluster. The user's matchers replace those that follow from a manifest. */
-export function selectionOf(cluster: Cluster, given: readonly Matcher[]): Selection {
+export function selectionOf(cluster: Cluster, given: readonly Matcher[]): AlertSelection {
   const { name, kubernetes } = cluster;
   const [listed, second] = kubernetes?.sources?.otherNamespaces ?? [];
   // An overlay or `kubectl -n` may set the namespace, which only the list of Pods then shows.

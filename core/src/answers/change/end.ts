@@ -10,7 +10,7 @@ import type { Description } from '../../model/description/describe';
 import { ordersOf } from '../size/verdict/accepted-orders';
 import { limitingSettingsOf } from '../size/verdict/limiting-settings';
 import { throttleNotes } from '../size/verdict/throttle-notes';
-import { type Fault, worsening } from '../size/worsened';
+import { type UnmetCondition, worsening } from '../size/worsened';
 import type { Runbook } from './runbook';
 
 const afterChange = tr('After the change: {why}');
@@ -123,17 +123,17 @@ function addUnknownCoresRisk(runbook: Runbook, end: Description): void {
  * Keeps only the first, and worst, fault of each condition. For the condition `nodes` (too few nodes), it keeps one
  * fault for each component.
  */
-function onePerCondition(candidates: readonly Fault[]): Fault[] {
-  const isSurvive = ({ what }: Fault) => what === 'objectives.survive';
+function onePerCondition(candidates: readonly UnmetCondition[]): UnmetCondition[] {
+  const isSurvive = ({ what }: UnmetCondition) => what === 'objectives.survive';
   // The same problem can appear twice: as a fault after a loss, and as a fault of the objective `survive`. If both have
   // the status `unknown`, keep the objective's fault, which says what to add to the plan. If the loss has the status
   // `failed`, keep the fault of the loss.
-  const isRepeated = (fault: Fault) =>
+  const isRepeated = (fault: UnmetCondition) =>
     fault.status === 'unknown'
       ? fault.level !== undefined && candidates.some((one) => isSurvive(one) && one.status === 'unknown')
       : isSurvive(fault) &&
         candidates.some(({ level, status }) => level !== undefined && status === 'failed');
   const faults = candidates.filter((fault) => !isRepeated(fault));
-  const keyOf = ({ what, part }: Fault) => (what === 'nodes' ? part : what);
+  const keyOf = ({ what, part }: UnmetCondition) => (what === 'nodes' ? part : what);
   return faults.filter((fault, index) => faults.findIndex((one) => keyOf(one) === keyOf(fault)) === index);
 }

@@ -1,6 +1,6 @@
 /** Finds out whether a change leaves much less room for an unknown amount of data. */
 
-import type { Arguments, Wording } from '../../base/messages/message';
+import type { MessageArguments, Wording } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
 import {
   bothRooms,
@@ -20,7 +20,7 @@ import type { Sides } from './sides';
  * does not decide that, because better labels ask for more of it and endanger no data. The figures name it, as `compare`
  * and `size` keep it free.
  */
-export function lostRoom({ today: { described: today }, end }: Sides): Arguments | undefined {
+export function lostRoom({ today: { described: today }, end }: Sides): MessageArguments | undefined {
   if (!today.data.isAssumed) return undefined;
   const [before, after] = [roomIn(today), roomIn(end())];
   if (!before.innodbSize || !after.innodbSize) return undefined;

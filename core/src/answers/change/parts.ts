@@ -6,7 +6,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import type { RuleView } from '../../engines/placement/model/cluster-view';
-import type { Rule } from '../../engines/placement/model/rule';
+import type { PdRule } from '../../engines/placement/model/rule';
 import { defaultRules, tiflashRule } from '../../engines/placement/rules/default-rules';
 import { tableQualifier } from '../../input/cluster/table-names';
 import { type DataClass, isForTiflash, sharesOf } from '../../model/description/classes';
@@ -18,15 +18,15 @@ import { type DescribedTable, tablesOf } from '../../model/description/tables';
 import type { TiflashSetting } from '../../model/description/tiflash/replicas';
 import { knownIsolation } from '../../model/description/unknown-labels';
 import { tableBytes } from '../../model/sizing/tables/bytes';
-import type { Side, Sides } from './sides';
+import type { ChangeSide, Sides } from './sides';
 
 /** Where a part's copies go. The inherited fields give the number of TiFlash replicas and their location labels. */
 export interface PartPlacement extends TiflashSetting {
   /** The placement rules for the copies on TiKV. */
-  readonly rules: readonly Rule[];
+  readonly rules: readonly PdRule[];
 }
 
-export interface Part {
+export interface DataPart {
   /** The part's tables. Empty if the files list none of them. */
   readonly tables: readonly DescribedTable[];
   /** A key inside the part, for looking up today's rules. */
@@ -39,12 +39,12 @@ export interface Part {
 }
 
 /** Returns the number of TiFlash nodes that hold replicas. */
-export function tiflashStoreCount({ described }: Side): number {
+export function tiflashStoreCount({ described }: ChangeSide): number {
   return described.nodes.filter((node) => node.role === 'tiflash' && holdsRegions(node)).length;
 }
 
 /** Returns the parts. They share today's data as the classes of a description do, or equally if a size is unknown. */
-export function partsOf({ today, wanted, hasNewPlan }: Sides): Part[] {
+export function partsOf({ today, wanted, hasNewPlan }: Sides): DataPart[] {
   const [oldList, newList] = [tablesIn(today), tablesIn(wanted)];
   const qualified = tableQualifier([...oldList, ...newList].map(({ name }) => name));
   const [oldTables, newTables] = [byFullName(oldList, qualified), byFullName(newList, qualified)];
@@ -114,7 +114,7 @@ export function withTiflashSize({
 }
 
 /** Returns the tables of one side with their key ranges. */
-function tablesIn({ cluster, plan }: Side) {
+function tablesIn({ cluster, plan }: ChangeSide) {
   const tables = tablesOf(cluster, plan, (table) => tableBytes(table)?.mid);
   return tables.map((table, index) => {
     const isTiflashPlanned = plan?.workload.tables[index]?.tiflash !== undefined;
@@ -143,7 +143,7 @@ function placementAtKey({ rules, classes }: Description, key = ''): PartPlacemen
 }
 
 /** Returns the cluster with one data class for each part, under the part's current rules. */
-export function withParts(described: Description, parts: readonly Part[]): Description {
+export function withParts(described: Description, parts: readonly DataPart[]): Description {
   const classes = parts.map(({ tables, share, now }, index): DataClass => {
     const range = tableRange(index + 1);
     const learners =
@@ -176,7 +176,7 @@ function isOfPolicy({ rules }: PartPlacement): boolean {
 }
 
 /** Applies the wanted rules to the parts that have a policy today or in the wanted cluster. */
-export function takeWantedPolicies(parts: readonly Part[]): void {
+export function takeWantedPolicies(parts: readonly DataPart[]): void {
   for (const part of parts)
     if (isOfPolicy(part.now) || isOfPolicy(part.wanted)) part.now = { ...part.now, rules: part.wanted.rules };
 }
@@ -186,7 +186,7 @@ export function takeWantedPolicies(parts: readonly Part[]): void {
  * any file. A rule's isolation level is ignored if it is such a key.
  */
 export function followRules(
-  parts: readonly Part[],
+  parts: readonly DataPart[],
   described: Description,
   unknownLabels: readonly string[],
 ): void {

@@ -4,8 +4,8 @@
  */
 
 import {
-  type Arguments,
   type Message,
+  type MessageArguments,
   message,
   type Template,
   tr,
@@ -19,14 +19,14 @@ import type { Node } from '../../model/description/nodes';
 import { withNodesOf } from '../../model/description/with-stores';
 import type { Difference } from '../../model/difference/difference';
 import type { Operation, Script } from '../../simulator/simulation/script/script';
-import type { Action, ClusterAccess, ClusterState, Command, Loss } from '../actions/action';
+import type { Action, ActionDamage, ClusterAccess, ClusterState, Command } from '../actions/action';
 import { mysqlAsWritten } from '../actions/mysql';
 import { type CommandTarget, commandTargetOf } from '../diagnosis/advice/command-target';
 import type { Deployer } from './deployer';
 import type { TemporaryFlaw } from './judge/flaw';
 import { kubectlDeployer } from './kubectl';
 import { withInterimPods } from './moving-pods/interim';
-import { followRules, type Part, partsOf, withParts, withTiflashSize } from './parts';
+import { type DataPart, followRules, partsOf, withParts, withTiflashSize } from './parts';
 import type { RefusalKind } from './refusal-kind';
 import { type DeadNodes, deadNodesOf } from './running/dead-machines';
 import { obstacleTo } from './running/obstacles';
@@ -60,9 +60,9 @@ export interface StepKind {
 }
 
 /** A step before it is added to the runbook. `args` fills the templates of its kind. */
-export interface Draft {
+export interface StepDraft {
   readonly kind: StepKind;
-  readonly args: Arguments;
+  readonly args: MessageArguments;
   readonly commands: readonly Command[];
   /** Other commands with the same effect. If given, the rollback undoes these instead of `commands`. */
   readonly undoneAs?: readonly Command[] | undefined;
@@ -82,7 +82,7 @@ export interface Draft {
 }
 
 /** A step whose actions have been applied. */
-export interface WrittenStep extends Draft {
+export interface WrittenStep extends StepDraft {
   /** The cluster name and the addresses that the step's commands use. */
   readonly access: ClusterAccess;
   /** The actions that undo the step, in order. */
@@ -139,7 +139,7 @@ export class Runbook {
    * The data, divided into parts by placement rules. Each part tracks the rules that apply to it after the steps so
    * far.
    */
-  readonly parts: readonly Part[];
+  readonly parts: readonly DataPart[];
   readonly deployer: Deployer;
   readonly start: ClusterState;
   readonly deadNodes: DeadNodes;
@@ -233,9 +233,9 @@ export class Runbook {
    * Adds a step and applies its actions. A command that is a plain string only displays something, so it is not
    * applied. If an action is refused, the change is refused.
    */
-  add(draft: Draft): void {
+  add(draft: StepDraft): void {
     const access = draft.access ?? this.commandTarget;
-    const [rollback, losses]: [Action[], Loss[]] = [[], []];
+    const [rollback, losses]: [Action[], ActionDamage[]] = [[], []];
     const { rules } = this.described;
     const [stateBefore, refusalCount] = [this.state, this.refusals.length];
     const recordUndo = (action: Action) => {
@@ -287,7 +287,7 @@ export class Runbook {
   }
 
   /** Returns what the simulator runs for a step whose actions have just been applied. */
-  private operationsOf({ operations = [], configures }: Draft): readonly Operation[] {
+  private operationsOf({ operations = [], configures }: StepDraft): readonly Operation[] {
     if (configures === 'along')
       return operations.map((one) => ({ ...this.configureOperation('set'), ...one }));
     return configures === undefined ? operations : [...operations, this.configureOperation(configures)];
@@ -314,7 +314,7 @@ export class Runbook {
     return instances.filter(({ id }) => ids.has(id));
   }
 
-  refuse({ reason, instead }: RefusalKind, subject: Wording, args: Arguments = {}, at?: Place): void {
+  refuse({ reason, instead }: RefusalKind, subject: Wording, args: MessageArguments = {}, at?: Place): void {
     const allArgs = { subject, ...args };
     this.refusals.push({ subject, reason: message(reason, allArgs), instead: message(instead, allArgs), at });
   }

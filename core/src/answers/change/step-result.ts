@@ -11,13 +11,13 @@ import { knowsFill } from '../../model/disks/account/known-fill';
 import type { ChangeStep, StepEffect } from '../../model/results/proposal/change-result';
 import { stopsService } from '../../model/results/service';
 import { shareAt } from '../../simulator/simulation/shares';
-import type { Progress } from '../../simulator/simulation/stage';
+import type { OperationProgress } from '../../simulator/simulation/stage';
 import { type ClusterAccess, type Command, commandLines } from '../actions/action';
 import { assumedData } from '../conditions/assumed-data';
 import type { Ending } from '../simulate/ending';
 import { unavailableOf } from '../simulate/leaderless';
 import { bottleneckOf, trimmedLimit } from '../simulate/operations';
-import type { Draft, WrittenStep } from './runbook';
+import type { StepDraft, WrittenStep } from './runbook';
 
 const templates = {
   commands: tr('running the commands'),
@@ -78,7 +78,7 @@ export function stepResult(
   };
 }
 
-function durationMs({ startsMs = 0, endsMs = startsMs }: Progress): number {
+function durationMs({ startsMs = 0, endsMs = startsMs }: OperationProgress): number {
   return endsMs - startsMs;
 }
 
@@ -88,7 +88,7 @@ function durationMs({ startsMs = 0, endsMs = startsMs }: Progress): number {
  */
 function minutesOf(
   commandMinutes: number,
-  simulated: readonly Progress[],
+  simulated: readonly OperationProgress[],
   assumedFill: number | undefined,
 ): Interval {
   const minutes = simulated.reduce((sum, one) => sum + durationMs(one), 0) / 60_000;
@@ -103,8 +103,8 @@ function minutesOf(
 }
 
 function effectOf(
-  { kind }: Draft,
-  simulated: readonly Progress[],
+  { kind }: StepDraft,
+  simulated: readonly OperationProgress[],
   ending: Ending | undefined,
   isOffline: boolean,
 ): Unrendered<StepEffect> {
@@ -113,7 +113,8 @@ function effectOf(
     points.filter(({ tMs }) => tMs >= fromMs && tMs < toMs);
   const periods = during(ending?.stage.periods);
   const unavailableCurve = ending === undefined ? [] : unavailableOf(ending);
-  const sum = (figure: (one: Progress) => number) => simulated.reduce((total, one) => total + figure(one), 0);
+  const sum = (figure: (one: OperationProgress) => number) =>
+    simulated.reduce((total, one) => total + figure(one), 0);
   const { regions = [] } = ending?.stage.world ?? {};
   const bytesMoved = sum(({ moves }) => ending?.stage.world.bytesOf(moves) ?? 0);
   const figures = {

@@ -11,7 +11,7 @@ import type { Difference } from '../../model/difference/difference';
 import { isPersistedByPd, type SettingChange } from '../../model/difference/settings';
 import { isObsoleteKey, onlyDropping } from './difference/old-keys';
 import { temporaryFlaws } from './judge/passing';
-import { type Task, writingInOrder } from './judge/search';
+import { type ChangeTask, writingInOrder } from './judge/search';
 import type { StateJudge } from './judge/state';
 import { movePodsPhase, shrinksBeforeMove } from './moving-pods/steps';
 import { largerHardwarePhase, smallerHardwarePhase } from './phases/hardware';
@@ -42,7 +42,7 @@ export function* writingSteps(runbook: Runbook, judge: StateJudge): Steps<void> 
  * Returns the tasks in the preferred order. Volumes and machines grow early, restarts come before any data moves, and new nodes join
  * before old ones leave. A task's `follows` names the tasks that must precede it.
  */
-function tasksOf(runbook: Runbook): Task[] {
+function tasksOf(runbook: Runbook): ChangeTask[] {
   const { state, sides, difference } = runbook;
   const { added, removed, kept, settings } = difference;
   // Stores are left out here, because the tasks `placement` and `TiFlash` add and remove them.
@@ -73,7 +73,7 @@ function tasksOf(runbook: Runbook): Task[] {
     );
   const removalTasks = (verb: string, instances: readonly Instance[]) =>
     byRole(instances, ['drainer', 'monitoring']).map(
-      ([role, ofRole]): Task => ({
+      ([role, ofRole]): ChangeTask => ({
         name: `${verb} ${role}`,
         follows: [`add ${role}`],
         run: () => addScaleInSteps(runbook, ofRole),
@@ -87,7 +87,7 @@ function tasksOf(runbook: Runbook): Task[] {
       : [placementPhase, replicationMode];
   const hasNewPdKey = settings.some((one) => one.role === 'pd' && isNewKey(runbook, one));
   const rejoin = membersRejoin(difference);
-  const priorities: Task = {
+  const priorities: ChangeTask = {
     name: 'PD priorities',
     follows: ['add pd', ...(rejoin ? ['placement', 'move Pods', 'TLS'] : [])],
     run: pdPrioritiesPhase,
@@ -108,7 +108,7 @@ function tasksOf(runbook: Runbook): Task[] {
       follows: hasNewPdKey ? ['upgrade'] : [],
     },
     ...byRole(joining).map(
-      ([role, ofRole]): Task => ({
+      ([role, ofRole]): ChangeTask => ({
         name: `add ${role}`,
         run: () => {
           addScaleOutSteps(runbook, ofRole);
@@ -187,7 +187,7 @@ function configureTimeOf(runbook: Runbook, role: Role): 'first' | 'upgraded' | '
  * Returns the task that configures a role. If some settings must change before an upgrade and others after it, the
  * task can be split into two `parts`.
  */
-function configureTask(runbook: Runbook, role: Role): Task {
+function configureTask(runbook: Runbook, role: Role): ChangeTask {
   const { difference, described } = runbook;
   const roleSettings = difference.settings.filter((one) => one.role === role);
   // `early` settings change before the upgrade, and `late` ones after it. On Kubernetes the late patch rewrites the

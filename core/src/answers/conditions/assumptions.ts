@@ -4,7 +4,7 @@
  */
 
 import { type Role, roleName } from '../../base/facts/roles';
-import { type Arguments, type Template, tr } from '../../base/messages/message';
+import { type MessageArguments, type Template, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
 import { find } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
@@ -76,7 +76,7 @@ function shown(
   topic: Topic,
   sentences: Template[],
   sources: readonly string[],
-  args?: Arguments,
+  args?: MessageArguments,
 ): Assumption {
   return { sources, shown: shownAssumption(topic, sentences, { source: sources[0] ?? '', ...args }) };
 }

@@ -7,7 +7,7 @@ import { printShare } from '../../base/units/print';
 import { type LoadAfter, mayBeOverloaded } from '../../model/capacity/serving-load';
 import { isBeyond } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
-import type { Cause } from '../../model/results/breach-result';
+import type { BreachCause } from '../../model/results/breach-result';
 import { type Guess, guessMark } from '../../model/results/outcome';
 import { busyShare, type GuessedOverload, overloadMessage } from '../../model/results/overload';
 import type { Service } from '../../model/results/service';
@@ -75,7 +75,7 @@ export interface RepairObstacle {
 export interface Breach {
   readonly what: LossCondition;
   readonly status: Trouble['status'];
-  readonly cause: Cause;
+  readonly cause: BreachCause;
   /** The severity among breaches of the same condition and status. Higher is worse. */
   readonly amount: number;
   /** The reason, as a clause without a full stop: `PD has no majority`. */
@@ -154,7 +154,7 @@ export function worstBreachFirst(a: Breach, b: Breach): number {
 
 type BreachDetails = Omit<Breach, 'what'>;
 
-function details(status: Breach['status'], cause: Cause, why: Message, amount = 1): BreachDetails {
+function details(status: Breach['status'], cause: BreachCause, why: Message, amount = 1): BreachDetails {
   return { status, cause, why, amount };
 }
 
@@ -166,7 +166,7 @@ function quorumBreach({
   onlyIf,
   under: policyNames = [],
 }: Quorums): BreachDetails | undefined {
-  const shareBreach = (status: Breach['status'], cause: Cause, template: Template, share: number) => {
+  const shareBreach = (status: Breach['status'], cause: BreachCause, template: Template, share: number) => {
     const why = message(template, { share: printShare(share), offline: printShare(offline) });
     const names = listOf(policyNames);
     return details(
@@ -193,7 +193,7 @@ function serviceBreaches({ service, tiflash }: AfterLoss) {
   const { pd, tidb, tidbUnknown = 0, tiproxy = 1, tiproxyUnknown = 0, needsTiproxy } = service;
   const roleBreach = (
     role: Role,
-    cause: Cause,
+    cause: BreachCause,
     why: Template,
     isGone: boolean,
     mayBeGone: boolean,

@@ -8,7 +8,7 @@ import { keepsRepairRoom } from '../../input/formats/plan/plan';
 import { overflowedZoneOf } from '../../model/capacity/losses/overflowed-zone';
 import type { Description } from '../../model/description/describe';
 import { factSources } from '../../model/description/facts';
-import type { Cause } from '../../model/results/breach-result';
+import type { BreachCause } from '../../model/results/breach-result';
 import { stopsService } from '../../model/results/service';
 import { type Assumption, type Check, isWorse, trouble } from '../../model/results/verdict';
 import {
@@ -51,7 +51,7 @@ const messages = {
 };
 
 /** The short forms of the warnings, for a lens. */
-const shortWarnings: Partial<Record<Cause, Template>> = {
+const shortWarnings: Partial<Record<BreachCause, Template>> = {
   'no-tiproxy': tr('Survives, but TiProxy fails'),
   'no-tiflash': tr('Survives, but TiFlash fails'),
   busy: tr('Survives with little reserve'),

@@ -3,7 +3,7 @@
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printNumber } from '../../base/units/print';
-import type { Shortfall } from '../../model/description/counted-copies';
+import type { MissingCopies } from '../../model/description/counted-copies';
 import type { Description } from '../../model/description/describe';
 import { factSources } from '../../model/description/facts';
 import type { AnswerOutcome } from '../../model/results/outcome';
@@ -27,7 +27,7 @@ const messages = {
   proviso: tr('PD first adds the {missing} missing replicas'),
 };
 
-function argsOf({ regions, held, each }: Shortfall) {
+function argsOf({ regions, held, each }: MissingCopies) {
   const wanted = regions * each;
   return {
     each,
@@ -40,12 +40,12 @@ function argsOf({ regions, held, each }: Shortfall) {
 }
 
 /** Returns the headline of a shortfall. */
-export function shortfallHeadline(shortfall: Shortfall): Message {
+export function shortfallHeadline(shortfall: MissingCopies): Message {
   return message(shortfall.isCertain ? messages.certain : messages.likely, argsOf(shortfall));
 }
 
 /** Returns the arithmetic of a shortfall and the way out, in whole sentences. */
-export function shortfallSentence(shortfall: Shortfall): Message {
+export function shortfallSentence(shortfall: MissingCopies): Message {
   return message(shortfall.isCertain ? messages.sentence : messages.likelySentence, argsOf(shortfall));
 }
 

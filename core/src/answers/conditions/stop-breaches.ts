@@ -13,7 +13,7 @@ import type { Wave } from '../../model/results/maintenance-result';
 import type { ConditionName } from '../../model/results/outcome';
 import type { CompanionLoss } from '../../model/results/results';
 import { isWorse } from '../../model/results/verdict';
-import type { End } from '../../model/sizing/intervals';
+import type { IntervalEnd } from '../../model/sizing/intervals';
 import { type AfterLoss, type Breach, breachesBeforeRepair, isOutage } from './breaches';
 import { writeRefusalOf } from './full-disks';
 
@@ -51,7 +51,11 @@ const messages = {
  * Returns the breaches, the worst first. `logFillsAt` is the lowest estimate of the writes at which the log that the other
  * stores keep fills a disk.
  */
-export function stopBreachesOf(described: Description, stop: AfterStop, logFillsAt?: End): StopBreach[] {
+export function stopBreachesOf(
+  described: Description,
+  stop: AfterStop,
+  logFillsAt?: IntervalEnd,
+): StopBreach[] {
   const { loss, leavesSync, pinsLeaders, companions } = stop;
   // The stopped stores keep their data.
   const ofLoss = breachesBeforeRepair(described, withFields(loss, { quorums: { ...loss.quorums, lost: 0 } }))

@@ -1,7 +1,7 @@
 /** Decides whether TiFlash still answers queries after a loss. */
 
 import { tr } from '../../base/messages/message';
-import type { Rule } from '../../engines/placement/model/rule';
+import type { PdRule } from '../../engines/placement/model/rule';
 import { isForTiflash } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 import { factSources } from '../../model/description/facts';
@@ -14,7 +14,7 @@ import { assumedFacts } from './assumptions';
 import type { AfterLoss } from './breaches';
 
 /** The number of TiFlash replicas that a table has, and the location labels that keep the replicas apart. */
-type Replicas = Pick<Rule, 'count' | 'locationLabels'>;
+type Replicas = Pick<PdRule, 'count' | 'locationLabels'>;
 
 const keptApart = [
   tr('The TiFlash replicas are assumed to be set with LOCATION LABELS.'),

@@ -7,7 +7,7 @@ import type { Unrendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
 import type { Interval } from '../../base/units/quantity';
 import type { PdSeat } from '../../model/network/leaders-after-cut';
-import type { Origin, Reach } from '../../model/network/reach';
+import type { Reach, RequestOrigin } from '../../model/network/reach';
 import { byName } from '../../model/network/sites';
 import type { PdLeaderChoice, SiteReach } from '../../model/results/network/cut-result';
 import { shareName } from '../conditions/share-name';
@@ -111,7 +111,12 @@ function pdLeaderChoice(
 
 type LossWords = Omit<Unrendered<SiteReach>, 'site' | 'servers' | 'isUsed'>;
 
-function lossWords(reach: Reach, origin: Origin, seat: PdSeat | undefined, offline: number): LossWords {
+function lossWords(
+  reach: Reach,
+  origin: RequestOrigin,
+  seat: PdSeat | undefined,
+  offline: number,
+): LossWords {
   const failing = alsoFailing(reach.failingAt([origin], seat ? [seat] : []), offline);
   const whole = (lacks: SiteReach['lacks'], cause: LossWords['cause'], error: string): LossWords => ({
     lacks,

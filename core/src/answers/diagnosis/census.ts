@@ -22,7 +22,7 @@ export interface StuckGroup {
   readonly regions: number;
 }
 
-export interface Census {
+export interface RegionCensus {
   readonly counts: Omit<RegionCounts, 'source'>;
   /** The groups of blocked Regions, the most frequent reason first. */
   readonly stuck: readonly StuckGroup[];
@@ -53,7 +53,7 @@ export function* regionsWithNeeds(
 }
 
 /** Counts the Regions by their needs. `weight` is the number of real Regions that each given Region represents. */
-export function censusOf(regions: Iterable<RegionWithNeed>, weight = 1): Census {
+export function censusOf(regions: Iterable<RegionWithNeed>, weight = 1): RegionCensus {
   const groups = new Map<string, { readonly want: BlockedNeed; readonly example: Region; regions: number }>();
   const counts = { count: 0, well: 0, helped: 0, stuck: 0, lost: 0 };
   for (const { region, need } of regions) {

@@ -1,6 +1,6 @@
 /** Finds the settings, rules and stores that obstruct PD, whether or not a Region is affected yet. */
 
-import { type Arguments, type Message, message, type Template, tr } from '../../base/messages/message';
+import { type Message, type MessageArguments, message, type Template, tr } from '../../base/messages/message';
 import { joined } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printBytes, printShare } from '../../base/units/print';
@@ -12,7 +12,7 @@ import { matchesConstraints } from '../../engines/placement/label-constraint';
 import { mismatchOf } from '../../engines/placement/label-mismatch';
 import type { ClusterView } from '../../engines/placement/model/cluster-view';
 import type { ScheduleConfig } from '../../engines/placement/model/config';
-import type { Rule } from '../../engines/placement/model/rule';
+import type { PdRule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
 import { isSlow } from '../../engines/placement/store/state';
 import { diskLimitsOf } from '../../model/disks/account/limits';
@@ -113,7 +113,7 @@ function hasTiflash({ described }: Explainer): boolean {
   return described.stores.some(({ node }) => node.role === 'tiflash');
 }
 
-function obstacleOf(code: string, template: Template, args: Arguments = {}): Unrendered<Obstacle> {
+function obstacleOf(code: string, template: Template, args: MessageArguments = {}): Unrendered<Obstacle> {
   return { code, sentence: message(template, args) };
 }
 
@@ -130,7 +130,7 @@ function limitObstacles(schedule: ScheduleConfig): readonly Unrendered<Obstacle>
     .map(([, key, what]) => obstacleOf(`${key}-zero`, messages.limitZero, { key, what: message(what) }));
 }
 
-function ruleObstacles(explainer: Explainer, rule: Rule): readonly Unrendered<Obstacle>[] {
+function ruleObstacles(explainer: Explainer, rule: PdRule): readonly Unrendered<Obstacle>[] {
   const { stores } = explainer.described.view;
   const { count, isolationLevel, labelConstraints } = rule;
   const fitting = stores.filter((store) => matchesConstraints(store, labelConstraints));
@@ -157,7 +157,7 @@ function shortageTemplate(fittingCount: number, storeCount: number): Template {
  * Extends `sentence` with the stores that the rule cannot use because they have an exclusive label. PD uses such a
  * store only for rules that name the label.
  */
-function withExclusive(explainer: Explainer, rule: Rule, sentence: Message): Message {
+function withExclusive(explainer: Explainer, rule: PdRule, sentence: Message): Message {
   const excludedStores = explainer.described.view.stores.flatMap((store) => {
     const mismatch = mismatchOf(store, rule.labelConstraints);
     // `engine` is exclusive too, but it keeps TiFlash out of the rules for TiKV on purpose.
@@ -180,7 +180,11 @@ function storeObstacles(
 ): readonly Unrendered<Obstacle>[] {
   const { view } = explainer.described;
   const name = explainer.store(store.id);
-  const storeObstacle = (code: string, template: Template, args: Arguments = {}): Unrendered<Obstacle> => ({
+  const storeObstacle = (
+    code: string,
+    template: Template,
+    args: MessageArguments = {},
+  ): Unrendered<Obstacle> => ({
     ...obstacleOf(code, template, { store: name.address, ...args }),
     store: name,
   });

@@ -9,12 +9,12 @@ import type { Unrendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
 import type { RegionIndex } from '../../engines/placement/schedulers/region-index';
 import type { BlockedBy, OverallWhy, RegionCounts } from '../../model/results/why-result';
-import type { Census, StuckGroup } from './census';
+import type { RegionCensus, StuckGroup } from './census';
 import type { Explainer } from './explainer';
 import { ruleName } from './messages/constraints';
 import { reasonMessage } from './messages/reasons';
 import { schedulingObstacles } from './obstacles';
-import { causeTopic, type Diagnosis, obstaclePoints, type Point, point } from './points';
+import { causeTopic, type Diagnosis, type DiagnosisPoint, obstaclePoints, point } from './points';
 import type { Circumstances } from './region-need';
 import { schedulersWhy } from './schedulers';
 
@@ -41,7 +41,7 @@ const messages = {
  * The source of the Regions: a dump of all Regions (`whole`), a dump of only some (`listed`), or a generated sample
  * (`made`).
  */
-export type RegionSource = 'whole' | 'listed' | 'made';
+export type RegionOrigin = 'whole' | 'listed' | 'made';
 
 export interface OverallAnswer extends Diagnosis {
   readonly why: Unrendered<OverallWhy>;
@@ -54,8 +54,8 @@ export interface OverallQuestion {
    * repair.
    */
   readonly censusExplainer: Explainer;
-  readonly census: Census;
-  readonly origin: RegionSource;
+  readonly census: RegionCensus;
+  readonly origin: RegionOrigin;
   readonly circumstances: Circumstances;
   /** The Regions of the dump by store. Undefined if there is no dump of Regions, or it is too large. */
   readonly index: RegionIndex | undefined;
@@ -124,10 +124,10 @@ function describeStuckGroup(
 type Counts = Omit<RegionCounts, 'source'>;
 
 function stuckPoints(
-  origin: RegionSource,
+  origin: RegionOrigin,
   { count, stuck }: Counts,
   blockedBy: readonly Unrendered<BlockedBy>[],
-): Point[] {
+): DiagnosisPoint[] {
   const template = { made: messages.stuckMade, listed: messages.stuckListed, whole: messages.stuck }[origin];
   return [
     point('stuck', message(template, { stuck, count, share: printShare(stuck / count) })),
@@ -140,7 +140,7 @@ function stuckPoints(
 
 /** Returns the sentence for a cluster without stuck Regions. */
 function noneStuckMessage(
-  origin: RegionSource,
+  origin: RegionOrigin,
   { count, helped }: Counts,
   activeSchedulers: readonly string[],
 ): Message {

@@ -27,15 +27,19 @@ const places = {
   listed: { part: 'why', rank: 'main' },
 } as const satisfies Record<string, Pick<Remark, 'part' | 'rank' | 'status'>>;
 
-export type Point = Unrendered<Remark>;
+export type DiagnosisPoint = Unrendered<Remark>;
 
 export interface Diagnosis {
   /** True if nothing blocks PD. */
   readonly ok: boolean;
-  readonly points: readonly Point[];
+  readonly points: readonly DiagnosisPoint[];
 }
 
-export function point(id: keyof typeof places, text: Wording, topic: Topic = `scheduling:${id}`): Point {
+export function point(
+  id: keyof typeof places,
+  text: Wording,
+  topic: Topic = `scheduling:${id}`,
+): DiagnosisPoint {
   return { id, topic, text, ...places[id] };
 }
 
@@ -59,7 +63,7 @@ export function causeTopic(code: string): Topic {
   return `cause:${synonyms[code] ?? code}`;
 }
 
-export function obstaclePoints(obstacle: Unrendered<Obstacle> | undefined): Point[] {
+export function obstaclePoints(obstacle: Unrendered<Obstacle> | undefined): DiagnosisPoint[] {
   return obstacle ? [point('obstacle', obstacle.sentence, causeTopic(obstacle.code))] : [];
 }
 
@@ -71,6 +75,6 @@ export function verdictFields({
   return { verdict: { ok, sentence: paragraph(points.map(({ text }) => text)) }, [unpublished]: points };
 }
 
-export function pointsOf(result: Unrendered<WhyResult>): readonly Point[] {
+export function pointsOf(result: Unrendered<WhyResult>): readonly DiagnosisPoint[] {
   return result[unpublished] ?? [];
 }

@@ -16,7 +16,7 @@ import { fitRegion } from '../../engines/placement/fit/fit-region';
 import { isRegionSatisfied, type RegionFit } from '../../engines/placement/fit/region-fit';
 import type { ClusterView } from '../../engines/placement/model/cluster-view';
 import type { Region } from '../../engines/placement/model/region';
-import type { Rule } from '../../engines/placement/model/rule';
+import type { PdRule } from '../../engines/placement/model/rule';
 import { isDisconnected } from '../../engines/placement/store/state';
 import type { FailureCode, RefusalCode } from '../../engines/placement/trace';
 import { hasMajority } from '../../simulator/pd/outage';
@@ -39,7 +39,7 @@ export interface BlockedNeed {
   readonly what: 'blocked';
   readonly reason: BlockReason;
   readonly isTemporary: boolean;
-  readonly rule: Rule | undefined;
+  readonly rule: PdRule | undefined;
   /**
    * The stores that would take the peer except for this one reason. The store that is furthest from the other copies
    * comes first.

@@ -19,7 +19,7 @@ import { explainStoreChoice } from './chosen';
 import type { Explainer } from './explainer';
 import { ruleName } from './messages/constraints';
 import { reasonMessage } from './messages/reasons';
-import { causeTopic, type Diagnosis, type Point, point } from './points';
+import { causeTopic, type Diagnosis, type DiagnosisPoint, point } from './points';
 import { type Circumstances, type RegionNeed, regionNeedOf } from './region-need';
 import { storeStateOf } from './store-state';
 import { triedSteps } from './tried';
@@ -90,7 +90,7 @@ function regionPoints(
   region: Region,
   need: RegionNeed,
   operators: readonly string[],
-): Point[] {
+): DiagnosisPoint[] {
   const name = explainer.region(region);
   switch (need.what) {
     case 'well':

@@ -24,7 +24,7 @@ import {
   allKeys,
   oneTarget,
   type RegionSearch,
-  type Scheduling as Round,
+  type SchedulerRound,
 } from '../../engines/placement/schedulers/scheduling';
 import type { RunningScheduler } from '../../model/description/settings/schedulers';
 import type { SchedulerWhy } from '../../model/results/why-result';
@@ -52,7 +52,7 @@ interface Balancer extends BalanceSpec {
   readonly limit: keyof ScheduleConfig;
   /** PD's name of that setting. */
   readonly key: string;
-  readonly run: (round: Round) => readonly Operator[];
+  readonly run: (round: SchedulerRound) => readonly Operator[];
 }
 
 function balancers({ described }: Explainer, regionCount: number): Readonly<Record<string, Balancer>> {
@@ -198,7 +198,7 @@ const searchFirst: RegionSearch = (regions, choose, attempt) => {
 };
 
 /** Returns the input for one run of a scheduler. It assumes that no operator is in progress, because dumps show none. */
-function roundOf({ described }: Explainer, regions: RegionIndex): Round {
+function roundOf({ described }: Explainer, regions: RegionIndex): SchedulerRound {
   return {
     view: described.view,
     regions,

@@ -6,7 +6,7 @@
 import { sum } from '../../base/collections/sum';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
 import type { ClusterView } from '../../engines/placement/model/cluster-view';
-import type { Rule } from '../../engines/placement/model/rule';
+import type { PdRule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
 import type { RuleSet } from '../../engines/placement/rules/rule-set';
 import {
@@ -57,10 +57,10 @@ export function mayLead(rules: RuleSet | undefined, store: Pick<Store, 'labels'>
  * may lead there. If `isFixed`, a Region can have only one replica on them, so that PD cannot move its leader at all.
  */
 export function leaderBindings<S extends Pick<Store, 'labels'>>(
-  ranges: readonly (readonly Rule[])[],
+  ranges: readonly (readonly PdRule[])[],
   stores: readonly S[],
 ): { readonly leaders: ReadonlySet<S>; readonly isFixed: boolean }[] {
-  const storesOf = (rules: readonly Rule[]) =>
+  const storesOf = (rules: readonly PdRule[]) =>
     stores.filter((store) => rules.some((rule) => matchesConstraints(store, rule.labelConstraints)));
   return ranges.flatMap((applied) => {
     const leading = rulesThatMayLead(applied);
@@ -70,7 +70,7 @@ export function leaderBindings<S extends Pick<Store, 'labels'>>(
   });
 }
 
-function rulesThatMayLead(applied: readonly Rule[]): readonly Rule[] {
+function rulesThatMayLead(applied: readonly PdRule[]): readonly PdRule[] {
   const leaders = applied.filter(({ role }) => role === 'leader');
   return leaders.length > 0 ? leaders : applied.filter(({ role }) => role === 'voter');
 }

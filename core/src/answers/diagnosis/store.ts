@@ -12,7 +12,7 @@ import {
 } from '../../engines/placement/controller/store-limit';
 import { explainStore } from '../../engines/placement/explain/explain-store';
 import { mismatchOf } from '../../engines/placement/label-mismatch';
-import type { Rule } from '../../engines/placement/model/rule';
+import type { PdRule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
 import type { RegionIndex } from '../../engines/placement/schedulers/region-index';
 import { isForTiflash } from '../../model/description/classes';
@@ -214,7 +214,7 @@ function isGathering({ code, figures }: Unrendered<RefusalResult>): boolean {
   return code === 'leader-in-paused' && figures.pausedBy === 'grant-leader-scheduler';
 }
 
-function ruleMatchOf(rule: Rule, store: Store): Unrendered<RuleOfStore> {
+function ruleMatchOf(rule: PdRule, store: Store): Unrendered<RuleOfStore> {
   const mismatch = mismatchOf(store, rule.labelConstraints);
   const { role, count } = rule;
   return {

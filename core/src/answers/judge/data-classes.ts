@@ -1,7 +1,7 @@
 /** Divides a cluster's data into the classes that `survive` judges separately. */
 
 import { sum } from '../../base/collections/sum';
-import type { Rule } from '../../engines/placement/model/rule';
+import type { PdRule } from '../../engines/placement/model/rule';
 import { type DataClass, isForTiflash, tikvRulesKey } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 
@@ -21,7 +21,7 @@ export interface SurvivalClass extends Pick<DataClass, 'names' | 'rules' | 'shar
 export function survivalClasses({ classes }: Description): readonly SurvivalClass[] {
   const mergedByRules = new Map<
     string,
-    { readonly rules: readonly Rule[]; names: Set<string>; classIndexes: Set<number> }
+    { readonly rules: readonly PdRule[]; names: Set<string>; classIndexes: Set<number> }
   >();
   for (const [index, dataClass] of classes.entries()) {
     const rules = dataClass.rules.filter((rule) => !isForTiflash(rule));

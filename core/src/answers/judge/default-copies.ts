@@ -1,7 +1,7 @@
 /** Says where the copies are before any placement rule is set. */
 
 import { matchesConstraints } from '../../engines/placement/label-constraint';
-import type { Rule } from '../../engines/placement/model/rule';
+import type { PdRule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
 import { labelValue } from '../../engines/placement/store/label';
 import type { Cluster } from '../../input/cluster/cluster';
@@ -20,7 +20,7 @@ export function defaultCopyBounds({ replication }: Cluster, stores: readonly Sto
     machines: stores.map(({ id }) => `${id}`),
     tags: stores.map(() => ''),
   });
-  return (rule: Rule, other = rule) => {
+  return (rule: PdRule, other = rule) => {
     const defaultRule = {
       ...rule,
       count: Math.min(replication.maxReplicas.value, replicasMax),

@@ -5,7 +5,7 @@ import { toEnd } from '../../base/steps';
 import { limits } from '../../base/text/tree/limits';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
 import { isolationIndexOf } from '../../engines/placement/location';
-import type { Rule } from '../../engines/placement/model/rule';
+import type { PdRule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
 import { labelValue } from '../../engines/placement/store/label';
 import { absentNodes } from '../../model/description/absent-nodes';
@@ -86,7 +86,7 @@ export interface SurvivalModel extends SharedModel {
    * The rules left out of the model because no store matches them. If no voter rule has a matching store, all rules
    * stay in the model and this list is empty.
    */
-  readonly unmatchedRules: readonly Rule[];
+  readonly unmatchedRules: readonly PdRule[];
   /** The number of voters that the rules require. */
   readonly replicas: number;
   /** The number of voters that PD can place, given the stores and the isolation level. */
@@ -289,10 +289,10 @@ function classModelOf(shared: SharedModel, dataClass: SurvivalClass): ClassModel
 
 /** Separates out the rules that no store matches. PD refuses or ignores such a rule, and the other rules still apply. */
 function splitByMatch(
-  allRules: readonly Rule[],
+  allRules: readonly PdRule[],
   stores: readonly Store[],
-): { readonly rules: readonly Rule[]; readonly unmatched: readonly Rule[] } {
-  const hasStore = (rule: Rule) => stores.some((store) => matchesConstraints(store, rule.labelConstraints));
+): { readonly rules: readonly PdRule[]; readonly unmatched: readonly PdRule[] } {
+  const hasStore = (rule: PdRule) => stores.some((store) => matchesConstraints(store, rule.labelConstraints));
   const rules = allRules.filter(hasStore);
   if (!rules.some(({ role }) => role !== 'learner')) return { rules: allRules, unmatched: [] };
   return { rules, unmatched: allRules.filter((rule) => !hasStore(rule)) };

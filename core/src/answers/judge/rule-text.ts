@@ -1,7 +1,7 @@
 /** Describes placement rules in words. */
 
 import { type Message, message, tr } from '../../base/messages/message';
-import type { Rule } from '../../engines/placement/model/rule';
+import type { PdRule } from '../../engines/placement/model/rule';
 
 const messages = {
   one: tr('1 {role} on {stores}{apart}'),
@@ -13,7 +13,7 @@ const messages = {
 };
 
 /** Describes a rule, such as `2 followers on stores with zone=z2|z3, spread by host`. */
-export function ruleWords({ role, count, labelConstraints, locationLabels }: Rule): Message {
+export function ruleWords({ role, count, labelConstraints, locationLabels }: PdRule): Message {
   const constraints = labelConstraints.map(
     ({ key, op, values }) => `${op === 'in' ? '' : '!'}${key}=${values.join('|')}`,
   );

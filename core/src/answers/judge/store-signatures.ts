@@ -6,7 +6,7 @@
 
 import { matchesConstraints } from '../../engines/placement/label-constraint';
 import { pairScore } from '../../engines/placement/location';
-import type { Rule } from '../../engines/placement/model/rule';
+import type { PdRule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
 import { countTolerance } from '../../engines/placement/settle/follow-counts';
 import { regionScoreKeyOf } from '../../engines/placement/settle/load';
@@ -43,7 +43,7 @@ export function countGroups({ stores, peers }: Pick<EmptyStores, 'stores' | 'pee
  */
 export function storeSignatures(
   stores: readonly Store[],
-  rules: readonly Rule[],
+  rules: readonly PdRule[],
   regionCountGroups: readonly number[],
 ): readonly string[] {
   return numbered(
@@ -55,7 +55,7 @@ export function storeSignatures(
 }
 
 /** Returns one digit for each rule: 1 if the rule may use the store. */
-function matchingRules(store: Store, rules: readonly Rule[]): string {
+function matchingRules(store: Store, rules: readonly PdRule[]): string {
   return rules.map((rule) => (matchesConstraints(store, rule.labelConstraints) ? '1' : '0')).join('');
 }
 

@@ -14,9 +14,9 @@ import { levelWord, partLevel } from '../../model/results/names';
 import type { ConditionName } from '../../model/results/outcome';
 import type { StopBreach } from '../conditions/stop-breaches';
 import { wideDomains } from '../diagnosis/advice/whole-domains';
-import { type Machine, machinesOf, storesOf } from './machines';
+import { type MaintainedMachine, machinesOf, storesOf } from './machines';
 import { singledNodes } from './named-parts';
-import type { Stop, StopJudge } from './stops';
+import type { JudgedStop, StopJudge } from './stops';
 import { packingWaves } from './waves';
 
 const messages = {
@@ -24,29 +24,29 @@ const messages = {
   guessedPods: tr('no file shows which Pods run in which zone'),
 };
 
-export interface Findings {
+export interface MaintenanceFacts {
   readonly judge: StopJudge;
   /** The parts that the user names. Empty if every machine stops. */
   readonly named: readonly FailedDomain[];
   /** The machines that should stop and are running. */
-  readonly machines: readonly Machine[];
+  readonly machines: readonly MaintainedMachine[];
   readonly kind: MachineKind;
   /** The names of those that are down already. */
   readonly down: readonly string[];
   /** The stop of all named parts at once. */
-  readonly together: Stop | undefined;
-  readonly waves: readonly Stop[];
+  readonly together: JudgedStop | undefined;
+  readonly waves: readonly JudgedStop[];
   /** The stop of each machine that is unsafe even alone. */
-  readonly blocked: readonly Stop[];
+  readonly blocked: readonly JudgedStop[];
   /** The indexes of two waves that a reader would expect to be one, and their stop together. */
-  readonly split: { readonly waves: readonly [number, number]; readonly stop: Stop } | undefined;
+  readonly split: { readonly waves: readonly [number, number]; readonly stop: JudgedStop } | undefined;
   /** Set if the cluster is in trouble even without a stop, so that every machine is blocked. */
   readonly already: StopBreach | undefined;
-  readonly doubt: Doubt | undefined;
+  readonly doubt: StopUnknown | undefined;
 }
 
 /** A reason why no stop can be called safe, as a clause. */
-export interface Doubt {
+export interface StopUnknown {
   readonly what: ConditionName;
   readonly why: Message;
 }
@@ -56,7 +56,7 @@ export function* findingWaves(
   judge: StopJudge,
   named: readonly FailedDomain[],
   failed: readonly FailedDomain[],
-): Generator<void, Findings> {
+): Generator<void, MaintenanceFacts> {
   const { nodes } = judge.described;
   const wanted = new Set(named.length > 0 ? named.flatMap((domain) => domain.nodes) : nodes);
   const running = nodes.filter((node) => !judge.down.has(node));
@@ -94,7 +94,10 @@ export function* findingWaves(
 }
 
 /** Returns the last two waves of the zone that has the most. They are the smallest, so they show what limits the size. */
-function* findingSplit(judge: StopJudge, waves: readonly Stop[]): Generator<void, Findings['split']> {
+function* findingSplit(
+  judge: StopJudge,
+  waves: readonly JudgedStop[],
+): Generator<void, MaintenanceFacts['split']> {
   const byDomain = groupBy([...waves.entries()], ([, wave]) => domainOfStop(judge, wave));
   const [most = []] = [...byDomain.values()].sort((a, b) => b.length - a.length);
   const [first, second] = most.slice(-2);
@@ -106,7 +109,7 @@ function* findingSplit(judge: StopJudge, waves: readonly Stop[]): Generator<void
 }
 
 /** Returns the zone, or the widest other domain, that has the stores of a stop and none of its nodes elsewhere. */
-export function domainOfStop({ described }: StopJudge, { machines }: Stop): string | undefined {
+export function domainOfStop({ described }: StopJudge, { machines }: JudgedStop): string | undefined {
   const level = described.levels.find((one) => !isMachineLevel(one));
   // Only a guess says where such a Pod runs.
   if (level === undefined || machines.some(({ kind }) => kind === 'pod')) return undefined;
@@ -123,7 +126,7 @@ export function domainOfStop({ described }: StopJudge, { machines }: Stop): stri
 export function doubtOf(
   { described, models }: StopJudge,
   domains: readonly FailedDomain[],
-): Doubt | undefined {
+): StopUnknown | undefined {
   const missing = models[0].byRole.stores.length === 0 ? ['TiKV'] : described.missing;
   if (missing.length > 0)
     return { what: 'nodes', why: message(messages.missing, { missing: listOf(missing) }) };

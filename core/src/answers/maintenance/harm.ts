@@ -11,7 +11,7 @@ import type { ConditionName } from '../../model/results/outcome';
 import { busyShare } from '../../model/results/overload';
 import type { StopBreach } from '../conditions/stop-breaches';
 import { storesOf } from './machines';
-import type { Stop, StopJudge } from './stops';
+import type { JudgedStop, StopJudge } from './stops';
 
 /** The frames for a clause: about the stop in question, two waves as one, the planned waves, and no stop at all. */
 const frames = {
@@ -77,7 +77,7 @@ const downIn = ({ down }: StopJudge, role: Role) => [...down].filter((node) => n
 /** Returns what a breach would do, in whole sentences. */
 export function harmOf(
   judge: StopJudge,
-  stop: Stop,
+  stop: JudgedStop,
   { what, status, cause, why }: StopBreach,
   frame: keyof typeof frames = 'stop',
 ): Message {
@@ -94,13 +94,13 @@ export function harmOf(
 }
 
 /** Returns what a warning means for the user, for a screen whose headline names it. */
-export function consequenceOf({ after }: Stop, { what }: StopBreach): Message | undefined {
+export function consequenceOf({ after }: JudgedStop, { what }: StopBreach): Message | undefined {
   const isDisk = what === 'load' && after.loss.load.busy[0]?.resource === 'disk-space';
   const template = isDisk ? lowSpace : consequences[what];
   return template && message(template, { limit: printShare(busyShare) });
 }
 
-function offlineSentence(judge: StopJudge, { machines, after }: Stop): Message {
+function offlineSentence(judge: StopJudge, { machines, after }: JudgedStop): Message {
   const { offline, under = [] } = after.loss.quorums;
   const share = printShare(offline);
   if (under.length > 0) return message(harms.ofPolicy, { share, names: listOf(under) });
@@ -112,7 +112,7 @@ function offlineSentence(judge: StopJudge, { machines, after }: Stop): Message {
   return message(isPair ? harms.both : harms.offline, { share });
 }
 
-function offlineCause(judge: StopJudge, { after }: Stop): Message[] {
+function offlineCause(judge: StopJudge, { after }: JudgedStop): Message[] {
   const down = downIn(judge, 'tikv');
   if (after.behind.length > 0) return [message(causes.behind, { stores: namesOf(after.behind) })];
   if (down.length > 0) return [message(causes.down, { stores: namesOf(down) })];
@@ -124,7 +124,11 @@ function offlineCause(judge: StopJudge, { after }: Stop): Message[] {
 }
 
 /** Returns what would let a machine stop that cannot stop even alone. */
-export function cureOf(judge: StopJudge, { machines, after }: Stop, { what, cause }: StopBreach): Message {
+export function cureOf(
+  judge: StopJudge,
+  { machines, after }: JudgedStop,
+  { what, cause }: StopBreach,
+): Message {
   if (what === 'writes' || cause === 'unwritable') return message(cures.space);
   if (what === 'disks') return message(cures.shorter);
   if (what === 'pd' || what === 'tidb' || what === 'tiproxy') {

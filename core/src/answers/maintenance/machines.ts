@@ -5,7 +5,7 @@ import { sortedNaturally } from '../../base/collections/natural';
 import type { Node } from '../../model/description/nodes';
 import type { MachineKind } from '../../model/results/maintenance-result';
 
-export interface Machine {
+export interface MaintainedMachine {
   /** The address, or on Kubernetes the name of the Node or the Pod. */
   readonly name: string;
   readonly kind: MachineKind;
@@ -28,9 +28,9 @@ export function machinesOf(
   stopped: readonly Node[],
   all: readonly Node[],
   singled: ReadonlySet<Node> = new Set(),
-): Machine[] {
+): MaintainedMachine[] {
   const running = groupBy(all, keyOf);
-  const machines = [...groupBy(stopped, keyOf)].map(([key, nodes]): Machine => {
+  const machines = [...groupBy(stopped, keyOf)].map(([key, nodes]): MaintainedMachine => {
     const [{ address, kubernetesNode, machineName }] = nodes;
     return {
       name: kubernetesNode ?? machineName,
@@ -45,6 +45,6 @@ export function machinesOf(
 }
 
 /** Returns the TiKV on these machines. */
-export function storesOf(machines: readonly Machine[]): Node[] {
+export function storesOf(machines: readonly MaintainedMachine[]): Node[] {
   return machines.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'tikv'));
 }

@@ -18,15 +18,15 @@ import { withOutageFirst } from '../judge/outage-first';
 import { outageNow } from '../judge/outage-now';
 import { assumptionsOf } from '../survive/assumptions';
 import { downDomains } from '../survive/question';
-import { domainOfStop, type Findings, findingWaves } from './findings';
+import { domainOfStop, findingWaves, type MaintenanceFacts } from './findings';
 import { cureOf, harmOf } from './harm';
 import { storesOf } from './machines';
 import { namedParts } from './named-parts';
 import { maintenanceOutcome } from './outcome';
 import { maintenanceRemarks } from './remarks';
 import { waveSteps } from './steps/steps';
-import { defaultStopMs, type Stop, StopJudge } from './stops';
-import { precautionsOf, type Work } from './work';
+import { defaultStopMs, type JudgedStop, StopJudge } from './stops';
+import { type MaintenanceWork, precautionsOf } from './work';
 
 export interface MaintenanceRequest {
   readonly language: Language;
@@ -83,10 +83,10 @@ export function safetyFor(
   return own === 'failed' && shown === 'failed' ? 'unsafe' : 'unknown';
 }
 
-function resultOf(findings: Findings): Unrendered<MaintenanceResult> {
+function resultOf(findings: MaintenanceFacts): Unrendered<MaintenanceResult> {
   const { judge, named, kind, down, together } = findings;
   const { described, forMs } = judge;
-  const work: Work = {
+  const work: MaintenanceWork = {
     described,
     down: judge.down,
     forMs,
@@ -126,7 +126,7 @@ function resultOf(findings: Findings): Unrendered<MaintenanceResult> {
   };
 }
 
-function waveOf(judge: StopJudge, stop: Stop): Omit<Wave, 'steps'> {
+function waveOf(judge: StopJudge, stop: JudgedStop): Omit<Wave, 'steps'> {
   const { machines, status, after } = stop;
   const nodes = machines.flatMap((machine) => machine.nodes);
   const domain = domainOfStop(judge, stop);
@@ -140,7 +140,7 @@ function waveOf(judge: StopJudge, stop: Stop): Omit<Wave, 'steps'> {
   };
 }
 
-function blockedMachineOf(judge: StopJudge, stop: Stop): Unrendered<BlockedMachine>[] {
+function blockedMachineOf(judge: StopJudge, stop: JudgedStop): Unrendered<BlockedMachine>[] {
   const [breach] = stop.breaches;
   if (breach === undefined) return [];
   return stop.machines.map(({ name, nodes }) => ({

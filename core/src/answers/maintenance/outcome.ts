@@ -10,8 +10,8 @@ import { lossConditions } from '../conditions/breaches';
 import { guessNoteOf } from '../conditions/guesses';
 import { lossAssumptions } from '../conditions/loss-checks';
 import { type StopBreach, worstStatusFirst } from '../conditions/stop-breaches';
-import type { Findings } from './findings';
-import type { Stop } from './stops';
+import type { MaintenanceFacts } from './findings';
+import type { JudgedStop } from './stops';
 
 const counted: Readonly<Record<MachineKind, Template>> = {
   machine: tr('{count} machines'),
@@ -56,17 +56,17 @@ export function machinesName(names: readonly string[], kind: MachineKind): Messa
 
 /** A breach, with the stop that causes it. */
 export interface StopTrouble {
-  readonly stop: Stop;
+  readonly stop: JudgedStop;
   readonly breach: StopBreach;
 }
 
 /** Returns the stops that decide the mark. */
-export function decidingStops({ together, waves, blocked }: Findings): readonly Stop[] {
+export function decidingStops({ together, waves, blocked }: MaintenanceFacts): readonly JudgedStop[] {
   return together ? [together] : [...blocked, ...waves];
 }
 
 /** Returns the worst breach of each condition, the worst first. */
-export function troublesOf(stops: readonly Stop[]): StopTrouble[] {
+export function troublesOf(stops: readonly JudgedStop[]): StopTrouble[] {
   const loadOf = ({ stop }: StopTrouble) => stop.after.loss.load.busy[0]?.at ?? 0;
   const all = stops
     .flatMap((stop) => stop.breaches.map((breach) => ({ stop, breach })))
@@ -81,7 +81,7 @@ export function troublesOf(stops: readonly Stop[]): StopTrouble[] {
   return [...worst.values()];
 }
 
-export function maintenanceOutcome(findings: Findings): UnrenderedOutcome {
+export function maintenanceOutcome(findings: MaintenanceFacts): UnrenderedOutcome {
   const headlines = headlinesOf(findings);
   const checks = stopChecks(findings, decidingStops(findings), (status, why) =>
     status === 'warning' ? withWarning(headlines.safe, why) : headlines[status],
@@ -91,8 +91,8 @@ export function maintenanceOutcome(findings: Findings): UnrenderedOutcome {
 
 /** Returns the conditions of a verdict on these stops. `headlinesFor` words a breach, whose reason is the clause `why`. */
 export function stopChecks(
-  { judge: { described }, doubt, kind }: Pick<Findings, 'judge' | 'doubt' | 'kind'>,
-  stops: readonly Stop[],
+  { judge: { described }, doubt, kind }: Pick<MaintenanceFacts, 'judge' | 'doubt' | 'kind'>,
+  stops: readonly JudgedStop[],
   headlinesFor: (status: StopBreach['status'], why: Message) => readonly Message[],
 ): Check[] {
   const troubles = troublesOf(stops);
@@ -140,9 +140,10 @@ function withWarning(safe: readonly Message[], why: Message): Message[] {
 }
 
 /** Returns the headlines for each mark, the longest first. */
-function headlinesOf(findings: Findings): Record<'safe' | 'failed' | 'unknown', Message[]> {
+function headlinesOf(findings: MaintenanceFacts): Record<'safe' | 'failed' | 'unknown', Message[]> {
   const { judge, named, machines, kind, down, waves, blocked } = findings;
-  const namesOf = (stops: readonly Stop[]) => stops.flatMap((stop) => stop.machines.map(({ name }) => name));
+  const namesOf = (stops: readonly JudgedStop[]) =>
+    stops.flatMap((stop) => stop.machines.map(({ name }) => name));
   const count = waves.length;
   if (named.length === 0) {
     const args = { machines: message(counted[kind], { count: machines.length }), count };

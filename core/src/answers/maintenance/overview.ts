@@ -4,7 +4,7 @@ import { type Message, message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
 import { printDuration } from '../../base/units/print';
 import { holdsRegions } from '../../model/description/stores';
-import type { Stop } from './stops';
+import type { JudgedStop } from './stops';
 import type { Precautions } from './work';
 
 const steps = {
@@ -32,7 +32,10 @@ const steps = {
 export const overviewId = 'overview';
 
 /** Returns the actions in their order. */
-export function overviewOf(waves: readonly Stop[], { downTime, pausesFailover }: Precautions): Message[] {
+export function overviewOf(
+  waves: readonly JudgedStop[],
+  { downTime, pausesFailover }: Precautions,
+): Message[] {
   if (waves.length === 0) return [];
   const nodes = waves.flatMap(({ machines }) => machines.flatMap((machine) => machine.nodes));
   const isOne = waves.length === 1;

@@ -12,7 +12,7 @@ import type { Node } from '../../model/description/nodes';
 import type { Remark } from '../../model/results/statements/remark';
 import { planPath } from '../../workspace/plans';
 import { unknownLocation } from '../survive/unknown-location';
-import { domainOfStop, type Findings, levelOfWaves } from './findings';
+import { domainOfStop, levelOfWaves, type MaintenanceFacts } from './findings';
 import { consequenceOf, cureOf, harmOf } from './harm';
 import { storesOf } from './machines';
 import { decidingStops, machinesName, type StopTrouble, troublesOf } from './outcome';
@@ -60,7 +60,7 @@ function rows(head: Omit<Remark, 'text' | 'fact'>, ...texts: (Message | false | 
   return texts.flatMap((text) => (text ? { ...head, text } : []));
 }
 
-export function maintenanceRemarks(findings: Findings, precautions: Precautions): Row[] {
+export function maintenanceRemarks(findings: MaintenanceFacts, precautions: Precautions): Row[] {
   const { judge, together, waves, doubt, kind } = findings;
   const [first] = troublesOf(decidingStops(findings));
   const worst = doubt && first?.breach.status !== 'failed' ? undefined : first;
@@ -115,7 +115,7 @@ export function maintenanceRemarks(findings: Findings, precautions: Precautions)
   ];
 }
 
-function reasonRemarks(findings: Findings, worst: StopTrouble | undefined): Row[] {
+function reasonRemarks(findings: MaintenanceFacts, worst: StopTrouble | undefined): Row[] {
   const { judge, named, waves, doubt } = findings;
   const reason = (topic: Remark['topic'], text: Message | false | undefined) =>
     rows({ id: 'reason', topic, part: 'reason', rank: 'vital' }, text);
@@ -152,7 +152,7 @@ function reasonRemarks(findings: Findings, worst: StopTrouble | undefined): Row[
 }
 
 /** Returns true if the waves cover all named parts, and need nothing that is unknown. */
-function avoidsDoubt(findings: Findings): boolean {
+function avoidsDoubt(findings: MaintenanceFacts): boolean {
   const { together, waves, doubt } = findings;
   return (
     together !== undefined &&
@@ -163,17 +163,17 @@ function avoidsDoubt(findings: Findings): boolean {
 }
 
 /** Returns the nodes that may be in a named zone. */
-function unlocatedNodes({ named }: Findings): Node[] {
+function unlocatedNodes({ named }: MaintenanceFacts): Node[] {
   const stopped = new Set(named.flatMap(({ nodes }) => nodes));
   return named.flatMap(({ possibleNodes }) => possibleNodes.filter((node) => !stopped.has(node)));
 }
 
-function doubtClause({ judge }: Findings, { breach }: StopTrouble): Message {
+function doubtClause({ judge }: MaintenanceFacts, { breach }: StopTrouble): Message {
   const lacksPd = breach.what === 'pd' && judge.models[0].byRole.pd.length === 0;
   return lacksPd ? unknownLocation(judge.described, []) : breach.why;
 }
 
-function quorumSentence({ judge: { models }, waves }: Findings): Message {
+function quorumSentence({ judge: { models }, waves }: MaintenanceFacts): Message {
   const most = waves.reduce((count, { machines }) => Math.max(count, storesOf(machines).length), 0);
   if (most === 0) return message(messages.noStore);
   const [{ placed: count, down, copysets }] = models;
@@ -182,7 +182,7 @@ function quorumSentence({ judge: { models }, waves }: Findings): Message {
 }
 
 /** Says why the waves are not fewer, with a pair that a reader can check. */
-function splitRemarks({ judge, split, blocked }: Findings): Row[] {
+function splitRemarks({ judge, split, blocked }: MaintenanceFacts): Row[] {
   const [breach] =
     split?.stop.breaches.filter(({ status, what }) => status !== 'warning' || what === 'load') ?? [];
   if (split === undefined || breach === undefined) return [];
@@ -196,7 +196,7 @@ function splitRemarks({ judge, split, blocked }: Findings): Row[] {
   );
 }
 
-function cpuRemarks({ together, waves }: Findings, worst: StopTrouble | undefined): Row[] {
+function cpuRemarks({ together, waves }: MaintenanceFacts, worst: StopTrouble | undefined): Row[] {
   const [cpu] = waves.flatMap(({ after }) => after.cpu ?? []).sort((a, b) => b.at - a.at);
   if (cpu === undefined) return [];
   const args = {
@@ -220,7 +220,7 @@ function cpuRemarks({ together, waves }: Findings, worst: StopTrouble | undefine
 }
 
 /** Names the blocked machines, cause by cause, and says what would change that. */
-function blockedRemarks({ judge, named, blocked, kind, machines, already, waves }: Findings): Row[] {
+function blockedRemarks({ judge, named, blocked, kind, machines, already, waves }: MaintenanceFacts): Row[] {
   const explained = blocked.flatMap((stop) => {
     const [breach] = stop.breaches;
     return breach ? { stop, breach, cure: cureOf(judge, stop, breach) } : [];
@@ -251,7 +251,7 @@ function blockedRemarks({ judge, named, blocked, kind, machines, already, waves 
 }
 
 /** Names the failures of the named parts that the reason leaves out, and what the waves still cost. */
-function problemRemarks(findings: Findings, worst: StopTrouble | undefined): Row[] {
+function problemRemarks(findings: MaintenanceFacts, worst: StopTrouble | undefined): Row[] {
   const { judge, together, waves, down, machines } = findings;
   const failures = troublesOf(together ? [together] : []).filter(({ breach }) => breach.status === 'failed');
   const others = [...failures, ...troublesOf(waves)].filter(

@@ -6,7 +6,7 @@ import type { FailedDomain } from '../../model/description/failures/failed-domai
 import { type FailureDomain, membersAmong } from '../../model/description/failures/levels';
 import type { Node } from '../../model/description/nodes';
 import type { OutcomeStatus } from '../../model/results/outcome';
-import type { End } from '../../model/sizing/intervals';
+import type { IntervalEnd } from '../../model/sizing/intervals';
 import { atMeasuredQps } from '../conditions/measured-load';
 import { type AfterStop, type StopBreach, statedLoadsOf, stopBreachesOf } from '../conditions/stop-breaches';
 import type { Models } from '../judge/after-loss';
@@ -16,14 +16,14 @@ import { survivalModels } from '../judge/model';
 import { afterStop, lossByStop, stopDomainOf } from '../judge/planned/after-stop';
 import { suspectStoresOf } from '../judge/planned/lagging-peers';
 import { logFillTestOf } from '../size/verdict/outage-room';
-import type { Machine } from './machines';
+import type { MaintainedMachine } from './machines';
 
 /** The time that a machine stays off, unless the user says otherwise. */
 export const defaultStopMs = 15 * 60_000;
 
 /** Some machines that are off together, and what that does. */
-export interface Stop {
-  readonly machines: readonly Machine[];
+export interface JudgedStop {
+  readonly machines: readonly MaintainedMachine[];
   readonly status: OutcomeStatus;
   /** The worst comes first. */
   readonly breaches: readonly StopBreach[];
@@ -64,7 +64,10 @@ export class StopJudge {
   }
 
   /** Judges the machines together. `possibleNodes` have no known location, and may stop with them. */
-  *judging(machines: readonly Machine[], possibleNodes: readonly Node[] = []): Generator<void, Stop> {
+  *judging(
+    machines: readonly MaintainedMachine[],
+    possibleNodes: readonly Node[] = [],
+  ): Generator<void, JudgedStop> {
     const stopped = stoppedNodesOf(machines, possibleNodes);
     const domain = stopDomainOf(this.models, stopped);
     const shared = yield* this.judgingDomain(stopped, domain);
@@ -72,14 +75,14 @@ export class StopJudge {
   }
 
   /** Judges each machine alone. Equivalent machines share the slow part of that work. */
-  *judgingEach(machines: readonly Machine[]): Generator<void, Map<Machine, Stop>> {
+  *judgingEach(machines: readonly MaintainedMachine[]): Generator<void, Map<MaintainedMachine, JudgedStop>> {
     const entries = new Map(
       machines.map((machine) => {
         const stopped = stoppedNodesOf([machine], []);
         return [stopDomainOf(this.models, stopped), { machine, stopped }];
       }),
     );
-    const stops = new Map<Machine, Stop>();
+    const stops = new Map<MaintainedMachine, JudgedStop>();
     // The locations do not show which machines share Regions with a store that may be behind.
     const groups =
       suspectStoresOf(this.models[0]).length > 0
@@ -98,7 +101,7 @@ export class StopJudge {
   }
 
   /** Returns a key that is equal for stops which the locations and the hardware do not tell apart. */
-  equivalenceKeyOf(machines: readonly Machine[]): string {
+  equivalenceKeyOf(machines: readonly MaintainedMachine[]): string {
     const domain = stopDomainOf(this.models, stoppedNodesOf(machines, []));
     return this.models.map(({ equivalence }) => equivalence.keyOf(domain)).join();
   }
@@ -130,11 +133,11 @@ export class StopJudge {
   }
 
   private stopOf(
-    machines: readonly Machine[],
+    machines: readonly MaintainedMachine[],
     stopped: FailedDomain,
     domain: FailureDomain,
     { loss, logFillsAt }: SharedState,
-  ): Stop {
+  ): JudgedStop {
     const after = afterStop(this.models, stopped, domain, loss, this.down);
     const breaches = stopBreachesOf(this.described, after, logFillsAt);
     const loads = statedLoadsOf(this.described, after);
@@ -145,11 +148,14 @@ export class StopJudge {
 /** What equivalent stops have in common. */
 interface SharedState {
   readonly loss: AfterStop['loss'];
-  readonly logFillsAt: End | undefined;
+  readonly logFillsAt: IntervalEnd | undefined;
 }
 
 /** On Kubernetes, the path names Pods, because no Pod stops that is not listed here. */
-function stoppedNodesOf(machines: readonly Machine[], possibleNodes: readonly Node[]): FailedDomain {
+function stoppedNodesOf(
+  machines: readonly MaintainedMachine[],
+  possibleNodes: readonly Node[],
+): FailedDomain {
   const level = machines.every(({ kind }) => kind === 'machine') ? 'machine' : 'pod';
   return { path: `${level}=stopped`, nodes: machines.flatMap(({ nodes }) => nodes), possibleNodes };
 }

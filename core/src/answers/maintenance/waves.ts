@@ -11,8 +11,8 @@ import type { ConditionName } from '../../model/results/outcome';
 import { busyShare } from '../../model/results/overload';
 import { storesInGuessedZones } from '../judge/guessed-zones';
 import { lagOf, suspectStoresOf } from '../judge/planned/lagging-peers';
-import type { Machine } from './machines';
-import type { Stop, StopJudge } from './stops';
+import type { MaintainedMachine } from './machines';
+import type { JudgedStop, StopJudge } from './stops';
 
 /** The role of the nodes that a doubt is about. */
 const doubtedRoles: Partial<Record<ConditionName, Role>> = {
@@ -23,22 +23,26 @@ const doubtedRoles: Partial<Record<ConditionName, Role>> = {
   load: 'tidb',
 };
 
-const hasRole = ({ nodes }: Machine, role: Role | undefined) => nodes.some((node) => node.role === role);
+const hasRole = ({ nodes }: MaintainedMachine, role: Role | undefined) =>
+  nodes.some((node) => node.role === role);
 
 /** A wave that is being filled. `refused` has the keys of the machines that it could not take. */
 interface OpenWave {
-  stop: Stop | undefined;
+  stop: JudgedStop | undefined;
   readonly refused: Set<string>;
 }
 
 /** Machines that may stop together. Two parts with the same `origin` may not. */
 interface Part {
-  readonly stop: Stop;
+  readonly stop: JudgedStop;
   readonly origin: number;
 }
 
 /** Returns the waves for the machines of `alone`, which has the stop of each by itself. None of those may be unsafe. */
-export function* packingWaves(judge: StopJudge, alone: ReadonlyMap<Machine, Stop>): Generator<void, Stop[]> {
+export function* packingWaves(
+  judge: StopJudge,
+  alone: ReadonlyMap<MaintainedMachine, JudgedStop>,
+): Generator<void, JudgedStop[]> {
   const packer = new WavePacker(judge, alone);
   const machines = [...alone.keys()];
   const ofStores = yield* packer.packing(
@@ -56,17 +60,20 @@ export function* packingWaves(judge: StopJudge, alone: ReadonlyMap<Machine, Stop
 class WavePacker {
   /** The location labels by which machines are grouped. */
   private readonly levels: readonly string[];
-  private readonly keyCache = new WeakMap<readonly Machine[], { shape: string; equivalence?: string }>();
+  private readonly keyCache = new WeakMap<
+    readonly MaintainedMachine[],
+    { shape: string; equivalence?: string }
+  >();
 
   constructor(
     private readonly judge: StopJudge,
-    private readonly alone: ReadonlyMap<Machine, Stop>,
+    private readonly alone: ReadonlyMap<MaintainedMachine, JudgedStop>,
   ) {
     this.levels = storesInGuessedZones(judge.models[0]) ? [] : judge.described.levels;
   }
 
   /** Packs machines that share their first `depth` location labels. */
-  *packing(machines: readonly Machine[], depth: number): Generator<void, Stop[]> {
+  *packing(machines: readonly MaintainedMachine[], depth: number): Generator<void, JudgedStop[]> {
     const [first, second] = machines;
     if (first === undefined || second === undefined)
       return machines.flatMap((one) => this.alone.get(one) ?? []);
@@ -84,8 +91,8 @@ class WavePacker {
   }
 
   /** Fills one wave after the other with all parts that it can take. */
-  private *merging(parts: readonly Part[]): Generator<void, Stop[]> {
-    const stops: Stop[] = [];
+  private *merging(parts: readonly Part[]): Generator<void, JudgedStop[]> {
+    const stops: JudgedStop[] = [];
     const left = new Set(parts);
     for (const seed of left) {
       left.delete(seed);
@@ -105,12 +112,16 @@ class WavePacker {
   }
 
   /** Adds machines without TiKV to at least `count` waves. Each goes with its own zone, or else where its role is rarest. */
-  *dealing(machines: readonly Machine[], stops: readonly Stop[], count: number): Generator<void, Stop[]> {
+  *dealing(
+    machines: readonly MaintainedMachine[],
+    stops: readonly JudgedStop[],
+    count: number,
+  ): Generator<void, JudgedStop[]> {
     const waves = Array.from(
       { length: count },
       (_, index): OpenWave => ({ stop: stops[index], refused: new Set() }),
     );
-    const unplaced: Machine[] = [];
+    const unplaced: MaintainedMachine[] = [];
     for (const [wave, wanted] of this.wishesOf(machines, waves)) {
       const joined = yield* this.joining({ ...wave, refused: new Set() }, wanted);
       if (joined && !this.addsWarning(joined, wave, wanted)) wave.stop = joined;
@@ -121,8 +132,11 @@ class WavePacker {
   }
 
   /** Returns the machines that each wave should get, if it can take them. */
-  private wishesOf(machines: readonly Machine[], waves: readonly OpenWave[]): Map<OpenWave, Machine[]> {
-    const wishes = new Map<OpenWave, Machine[]>();
+  private wishesOf(
+    machines: readonly MaintainedMachine[],
+    waves: readonly OpenWave[],
+  ): Map<OpenWave, MaintainedMachine[]> {
+    const wishes = new Map<OpenWave, MaintainedMachine[]>();
     const byZone = groupBy(waves, ({ stop }) => stop?.machines[0] && this.zoneOf(stop.machines[0]));
     const counts = new Map(
       waves.map((wave) => [
@@ -146,12 +160,12 @@ class WavePacker {
   }
 
   /** Adds one machine to the best wave that can take it, or else to a new one. A wave that gets no new warning is better. */
-  private *placing(machine: Machine, waves: OpenWave[]): Generator<void> {
+  private *placing(machine: MaintainedMachine, waves: OpenWave[]): Generator<void> {
     const zone = this.zoneOf(machine);
     const rankOf = ({
       stop: { machines } = { machines: [] },
     }: {
-      stop?: Pick<Stop, 'machines'> | undefined;
+      stop?: Pick<JudgedStop, 'machines'> | undefined;
     }) =>
       machines.filter((other) => machine.nodes.some(({ role }) => hasRole(other, role))).length -
       (machines[0] && this.zoneOf(machines[0]) === zone ? 0.5 : 0);
@@ -160,7 +174,7 @@ class WavePacker {
       .filter((wave) => !this.isRefused(wave, added))
       .map((wave) => ({ wave, rank: rankOf(wave) }))
       .sort((a, b) => a.rank - b.rank);
-    let best: readonly [OpenWave, Stop] | undefined;
+    let best: readonly [OpenWave, JudgedStop] | undefined;
     for (const { wave } of candidates) {
       const joined = yield* this.joining(wave, added);
       if (joined === undefined) continue;
@@ -173,7 +187,10 @@ class WavePacker {
   }
 
   /** Returns the stop of a wave with more machines, or undefined if they may not join it. */
-  private *joining(wave: OpenWave, added: readonly Machine[]): Generator<void, Stop | undefined> {
+  private *joining(
+    wave: OpenWave,
+    added: readonly MaintainedMachine[],
+  ): Generator<void, JudgedStop | undefined> {
     const joined = yield* this.judge.judging([...(wave.stop?.machines ?? []), ...added]);
     const fault = this.faultOf(joined);
     if (fault === undefined) return joined;
@@ -185,7 +202,7 @@ class WavePacker {
   }
 
   /** Returns true if the wave has refused machines like these. It only grows, so it would refuse these too. */
-  private isRefused({ refused }: OpenWave, added: readonly Machine[]): boolean {
+  private isRefused({ refused }: OpenWave, added: readonly MaintainedMachine[]): boolean {
     return (
       refused.size > 0 &&
       (refused.has(this.keyOf(added, 'shape')) || refused.has(this.keyOf(added, 'equivalence')))
@@ -193,14 +210,14 @@ class WavePacker {
   }
 
   /** A shape has the roles of the nodes, and the rules that may use their stores. The load depends on the hardware too. */
-  private keyOf(machines: readonly Machine[], kind: 'shape' | 'equivalence'): string {
+  private keyOf(machines: readonly MaintainedMachine[], kind: 'shape' | 'equivalence'): string {
     const keys = this.keyCache.get(machines) ?? { shape: this.shapeOf(machines) };
     this.keyCache.set(machines, keys);
     if (kind === 'equivalence') keys.equivalence ??= `${keys.shape} ${this.judge.equivalenceKeyOf(machines)}`;
     return keys[kind] ?? '';
   }
 
-  private shapeOf(machines: readonly Machine[]): string {
+  private shapeOf(machines: readonly MaintainedMachine[]): string {
     return machines
       .flatMap(({ nodes }) => nodes.map((node) => `${node.role}${this.judge.ruleKeyOf(node)}`))
       .sort()
@@ -211,7 +228,7 @@ class WavePacker {
    * Returns the condition that keeps these machines from being one wave. A doubt or a high load does that only if none of
    * them has it alone, because a smaller wave would otherwise be no better.
    */
-  private faultOf({ machines, breaches, loads }: Stop): ConditionName | undefined {
+  private faultOf({ machines, breaches, loads }: JudgedStop): ConditionName | undefined {
     const isShared = (what: ConditionName) =>
       machines.filter((one) => hasRole(one, doubtedRoles[what])).length > 1;
     const breach = breaches.find(
@@ -225,7 +242,11 @@ class WavePacker {
   }
 
   /** Returns true if only the wave and the added machines together stop TiFlash, TiCDC or the like. */
-  private addsWarning({ breaches }: Stop, { stop }: OpenWave, added: readonly Machine[]): boolean {
+  private addsWarning(
+    { breaches }: JudgedStop,
+    { stop }: OpenWave,
+    added: readonly MaintainedMachine[],
+  ): boolean {
     const parts = [stop, ...added.map((one) => this.alone.get(one))];
     return breaches.some(
       ({ what }) => what !== 'load' && !parts.some((part) => part?.breaches.some((one) => one.what === what)),
@@ -233,7 +254,7 @@ class WavePacker {
   }
 
   /** The zone only orders the choices, so a guess from the subnet may give it. */
-  private zoneOf(machine: Machine): string | undefined {
+  private zoneOf(machine: MaintainedMachine): string | undefined {
     const [level] = this.levels;
     return level === undefined
       ? undefined
@@ -242,7 +263,7 @@ class WavePacker {
 }
 
 /** Returns a machine's value of a label. That of its TiKV counts, because PD sees only those. */
-function placeOf({ nodes }: Machine, level: string): string | undefined {
+function placeOf({ nodes }: MaintainedMachine, level: string): string | undefined {
   const node = nodes.find(({ role }) => role === 'tikv') ?? nodes[0];
   return node && domainOf(node, level)?.toLowerCase();
 }

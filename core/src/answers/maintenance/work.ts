@@ -8,16 +8,16 @@ import type { Node } from '../../model/description/nodes';
 import { maxFailoverCountOf } from '../../model/description/settings/failover';
 import { holdsRegions } from '../../model/description/stores';
 import { longerDownTimeMs } from '../actions/planned-stop/down-time';
-import type { Machine } from './machines';
+import type { MaintainedMachine } from './machines';
 
 export interface PlannedWave {
-  readonly machines: readonly Machine[];
+  readonly machines: readonly MaintainedMachine[];
   /** True if the rules let no voter outside the wave lead some Regions, so that their leaders cannot move away. */
   readonly pinsLeaders: boolean;
 }
 
 /** The waves in their order, with what their commands need to know. */
-export interface Work {
+export interface MaintenanceWork {
   readonly described: Description;
   /** The nodes that are down already. */
   readonly down: ReadonlySet<Node>;
@@ -39,7 +39,7 @@ export function isPaused({ spec }: PodSet): boolean {
   return booleanOf(textAt(spec, 'paused') ?? '') === true;
 }
 
-export function precautionsOf({ described, forMs, waves }: Work): Precautions {
+export function precautionsOf({ described, forMs, waves }: MaintenanceWork): Precautions {
   const fromMs = described.view.config.schedule.maxStoreDownMs;
   const stopsStores = waves.some(({ machines }) => machines.some(({ nodes }) => nodes.some(holdsRegions)));
   const toMs = stopsStores ? longerDownTimeMs(forMs, fromMs) : undefined;

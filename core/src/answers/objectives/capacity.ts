@@ -15,7 +15,7 @@ import type { Description } from '../../model/description/describe';
 import { levelWord, partName } from '../../model/results/names';
 import { resourceNames } from '../../model/results/resource';
 import { componentNames, roleOf, scopeName } from '../../model/sizing/components';
-import type { Judgement } from './judgement';
+import type { ObjectiveJudgement } from './judgement';
 
 const messages = {
   allUp: tr('{scope} needs {use} of its {resource} (limit {limit})'),
@@ -46,7 +46,7 @@ export function judgeShortfalls(
   described: Description,
   shortfalls: readonly Shortfall[],
   month: number,
-): Judgement | undefined {
+): ObjectiveJudgement | undefined {
   const certain = shortfalls.filter((candidate) => unknownIfGuessed(described, candidate) === undefined);
   const shortfall = certain.find(({ failure }) => failure === undefined) ?? certain[0];
   if (shortfall === undefined) return shortfalls[0] && unknownIfGuessed(described, shortfalls[0]);
@@ -68,7 +68,7 @@ export function judgeReserve(
   described: Description,
   { usages, shortfalls: allShortfalls }: Capacity,
   month: number,
-): Judgement {
+): ObjectiveJudgement {
   // A repair that fills one disk and then goes on elsewhere is a warning of its own, and misses no objective.
   const shortfalls = allShortfalls.filter(({ isFirstTarget }) => !isFirstTarget);
   const isDisk = ({ resource }: Usage) => resource === 'disk-space';
@@ -94,7 +94,7 @@ export function judgeReserve(
 export function unknownIfGuessed(
   described: Description,
   { isAssumed, component, resource, mean, limit }: Usage,
-): Judgement | undefined {
+): ObjectiveJudgement | undefined {
   const args = { name: componentNames[component], resource: message(resourceNames[resource]) };
   // `isAssumed` is true if the capacity of the busiest node is a guess. CPU capacity counts as known if a file gives
   // the number of cores.

@@ -12,7 +12,7 @@ import { backOff } from '../../simulator/simulation/retries';
 import { likelyHeadlines, probablyHolds } from '../conditions/likely';
 import { timingCrash } from '../simulate/crash-times';
 import type { SafetyJudgement } from '../survive/safety';
-import type { Judgement } from './judgement';
+import type { ObjectiveJudgement } from './judgement';
 
 const messages = {
   survives: { ...tr('Survives the loss of any one {level}'), short: tr('Survives a {level}') },
@@ -42,7 +42,7 @@ const formatDuration = (ms: number) => unhashed(printDuration(ms));
 export function judgeSurvival(
   { answer, why, likely, troubles: [worst] }: SafetyJudgement,
   level: string,
-): Judgement {
+): ObjectiveJudgement {
   // `why` is the reason why the cluster is not known to be safe.
   if (why === undefined) return { status: 'met', message: message(messages.survives, { level }) };
   // If the locations ('places') of nodes are unknown, `likely` is the outcome with zones guessed from subnets.
@@ -69,7 +69,7 @@ export function judgeSurvival(
 }
 
 /** Judges `objectives.rpo`. A write is on a majority of copies, so only the loss of a majority can lose it. */
-export function judgeWrites(safety: SafetyJudgement, level: string): Judgement {
+export function judgeWrites(safety: SafetyJudgement, level: string): ObjectiveJudgement {
   const worst = safety.troubles.find(({ kind }) => kind === 'quorum');
   if (worst?.isCertain)
     return {
@@ -94,7 +94,7 @@ export function* judgingRecovery(
   safety: SafetyJudgement,
   level: string,
   wantedMs: number,
-): Generator<unknown, Judgement> {
+): Generator<unknown, ObjectiveJudgement> {
   const missed = { status: 'missed', cause: 'time' } as const;
   const fatal = safety.troubles.find(({ isCertain, kind }) => isCertain && kind !== 'overload');
   if (fatal !== undefined) return { ...missed, failure: fatal.paths[0], message: message(messages.never) };
@@ -122,7 +122,10 @@ export function* judgingRecovery(
  * Judges `objectives.rto` without a simulation. The objective is missed if an election timeout plus a client's retries
  * take `wantedMs` or longer. Otherwise the result is undefined.
  */
-export function judgeRecoveryBound({ raftstore }: Description, wantedMs: number): Judgement | undefined {
+export function judgeRecoveryBound(
+  { raftstore }: Description,
+  wantedMs: number,
+): ObjectiveJudgement | undefined {
   const electionMs = raftstore.baseTickMs * raftstore.electionTicks;
   const electionAndRetriesMs = electionMs + backOff.budgetMs;
   const args = {

@@ -6,7 +6,7 @@ import type { Shortfall } from '../../model/capacity/judge';
 import type { AnswerOutcome, ObjectiveName } from '../../model/results/outcome';
 import { type Trouble, trouble, verdictOf } from '../../model/results/verdict';
 
-export interface Judgement {
+export interface ObjectiveJudgement {
   readonly status: 'met' | 'missed' | 'unknown';
   /**
    * One sentence without a status symbol or a full stop. It says where and by how much the objective is missed, or
@@ -41,7 +41,7 @@ export interface Judgement {
 
 /** Returns the verdict on one objective. */
 export function judgedOutcome(
-  { status, message, unproved, caveat }: Judgement,
+  { status, message, unproved, caveat }: ObjectiveJudgement,
   objective: ObjectiveName,
 ): Unrendered<AnswerOutcome> {
   const objectiveTrouble =

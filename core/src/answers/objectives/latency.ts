@@ -10,7 +10,7 @@ import { sources } from '../../model/sizing/assumptions';
 import { demandOf } from '../../model/sizing/demand';
 import { givenValue } from '../../model/sizing/given';
 import { needsSampleOf } from '../judge/losses';
-import type { Judgement } from './judgement';
+import type { ObjectiveJudgement } from './judgement';
 
 const messages = {
   met: tr('p99 of about {got}, wanted {wanted}'),
@@ -42,7 +42,7 @@ export function modelledLatency(described: Description): Record<'p99' | 'use', I
  * Judges `objectives.p99`, or returns undefined if the plan has no such objective. The model gives a range of
  * latencies. The status is unknown unless the whole range meets the objective, or the whole range misses it.
  */
-export function judgeLatency(described: Description): Judgement | undefined {
+export function judgeLatency(described: Description): ObjectiveJudgement | undefined {
   const { subject } = described.demand;
   const wanted = subject.plan?.objectives.p99?.value;
   if (wanted === undefined) return undefined;

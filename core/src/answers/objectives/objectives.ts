@@ -9,12 +9,12 @@ import type { Description } from '../../model/description/describe';
 import { levelWord } from '../../model/results/names';
 import { trouble } from '../../model/results/verdict';
 import { guessedTrouble, guessOf } from '../conditions/guesses';
-import { type Depth, survivalWanted } from '../judge/losses';
+import { type JudgingDepth, survivalWanted } from '../judge/losses';
 import { safetyQuestion } from '../survive/question';
 import { answeringSafetyWithReasons } from '../survive/survive';
 import { isOverload, judgeReserve, judgeShortfalls } from './capacity';
 import { judgeRecoveryBound, judgeSurvival, judgeWrites, judgingRecovery } from './failures';
-import type { Judgement } from './judgement';
+import type { ObjectiveJudgement } from './judgement';
 import { judgeLatency } from './latency';
 import { judgeRestore } from './restore';
 
@@ -31,10 +31,10 @@ export interface JudgeOptions {
    * - `sample` also tries each loss on sampled Regions.
    * - `simulation`, the default, also simulates the recovery.
    */
-  readonly depth?: 'capacity' | Depth | 'simulation';
+  readonly depth?: 'capacity' | JudgingDepth | 'simulation';
 }
 
-export interface NamedObjectiveJudgement extends Judgement {
+export interface NamedObjectiveJudgement extends ObjectiveJudgement {
   readonly objective: JudgedObjective;
 }
 
@@ -50,7 +50,7 @@ export function* judgingObjectives(
   options: JudgeOptions = {},
 ): Generator<unknown, NamedObjectiveJudgement[]> {
   const judgements = yield* judgingAtMiddle(described, month, options);
-  const loadBehind = ({ status, cause, shortfall }: Judgement) =>
+  const loadBehind = ({ status, cause, shortfall }: ObjectiveJudgement) =>
     status === 'missed' && cause === 'capacity'
       ? guessedLoadIn(described, shortfall?.resource ?? 'cpu', shortfall?.component ?? 'tidb')
       : undefined;
@@ -95,7 +95,7 @@ function* judgingAtMiddle(
   });
 }
 
-type Judgements = Partial<Record<JudgedObjective, Judgement | undefined>>;
+type Judgements = Partial<Record<JudgedObjective, ObjectiveJudgement | undefined>>;
 
 /** Judges the objectives about failures: `survive`, `rpo` and `rto`. */
 function* judgingFailures(
@@ -107,7 +107,11 @@ function* judgingFailures(
   const rtoMs = depth === 'simulation' && objectiveNames.includes('rto') ? rto?.value.mid : undefined;
   if (!objectiveNames.includes('survive') && !objectiveNames.includes('rpo') && rtoMs === undefined)
     return {};
-  const sameForAll = (judgement: Judgement) => ({ survive: judgement, rpo: judgement, rto: judgement });
+  const sameForAll = (judgement: ObjectiveJudgement) => ({
+    survive: judgement,
+    rpo: judgement,
+    rto: judgement,
+  });
   const { value: level, unit } = survivalWanted(described);
   if (unit === 'nothing') return sameForAll({ status: 'met', message: message(messages.nothing) });
   const question = safetyQuestion(described, { require: level });

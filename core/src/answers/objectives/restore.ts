@@ -11,7 +11,7 @@ import type { Description } from '../../model/description/describe';
 import { trouble } from '../../model/results/verdict';
 import { knowsDiskSpeeds } from '../../model/sizing/backups/inputs';
 import { familiesOf, printDisk } from '../../model/sizing/families';
-import type { Judgement } from './judgement';
+import type { ObjectiveJudgement } from './judgement';
 
 const messages = {
   met: tr('A restore takes about {got}'),
@@ -51,7 +51,7 @@ const messages = {
  * otherwise `time`. Returns
  * undefined if the plan has no such objective.
  */
-export function judgeRestore(described: Description, month: number): Judgement | undefined {
+export function judgeRestore(described: Description, month: number): ObjectiveJudgement | undefined {
   const { subject, growing } = described.demand;
   const goalMs = subject.plan?.objectives.restore?.value.mid;
   if (goalMs === undefined) return undefined;
@@ -98,7 +98,7 @@ export function judgeRestore(described: Description, month: number): Judgement |
 }
 
 /** Returns the miss if a store's even share of the data does not fit on its disk. If it fits today, that only warns. */
-function judgeSpace(described: Description, month: number): Judgement | undefined {
+function judgeSpace(described: Description, month: number): ObjectiveJudgement | undefined {
   const disks = tooSmallForRestore(described, month);
   const [tightest] = disks;
   if (tightest === undefined) return undefined;
@@ -133,7 +133,7 @@ function replayCaveat(
   restoreMs: number,
   replayMs: number,
   goalMs: number,
-): Pick<Judgement, 'caveat' | 'cure'> {
+): Pick<ObjectiveJudgement, 'caveat' | 'cure'> {
   const totalMs = restoreMs + replayMs;
   if (!isBeyond(totalMs / goalMs, 1)) return {};
   // The advised goal is a whole hour, or else a multiple of five minutes.

@@ -22,7 +22,7 @@ import type { Service } from '../../model/results/service';
 import type { OutageResult } from '../../model/results/simulation/lasting';
 import type { Script } from '../../simulator/simulation/script/script';
 import { silences } from '../../simulator/simulation/script/script';
-import type { Period, Progress } from '../../simulator/simulation/stage';
+import type { OperationProgress, Period } from '../../simulator/simulation/stage';
 import type { AfterLoss, Quorums } from '../conditions/breaches';
 import { tiflashAfter, worstTiflash } from '../conditions/tiflash';
 import { tiflashBehindCuts } from '../cuts/tiflash';
@@ -203,7 +203,10 @@ function worstTiflashState(described: Description, periods: readonly Period[]): 
  * Returns the worst effect of these operations on TiProxy, TiFlash and the load while they run. Problems that existed
  * before the simulation are left out. Returns undefined without operations.
  */
-export function duringOperations(ending: Ending, operations: readonly Progress[]): AfterLoss | undefined {
+export function duringOperations(
+  ending: Ending,
+  operations: readonly OperationProgress[],
+): AfterLoss | undefined {
   const { stage, described } = ending;
   const periods = stage.periods.filter(({ tMs }) =>
     operations.some(({ startsMs = 0, endsMs = 0 }) => tMs >= startsMs && tMs < endsMs),

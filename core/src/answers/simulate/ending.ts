@@ -7,18 +7,18 @@ import { withStores } from '../../model/description/with-stores';
 import { partNames } from '../../model/results/names';
 import { stopsService } from '../../model/results/service';
 import type { StoreState } from '../../model/results/simulation/store-result';
-import type { Layout } from '../../simulator/pd/layout/regions';
+import type { RegionLayout } from '../../simulator/pd/layout/regions';
 import { sameMachineShare } from '../../simulator/pd/same-machine';
 import { silentState } from '../../simulator/simulation/heartbeats';
 import type { Failure, Script } from '../../simulator/simulation/script/script';
 import type { SimulationRun } from '../../simulator/simulation/simulation';
-import type { Period, Progress } from '../../simulator/simulation/stage';
+import type { OperationProgress, Period } from '../../simulator/simulation/stage';
 import { type MissingCopyObstacle, missingCopyObstacles } from '../diagnosis/repair-obstacles';
 
 export interface Ending extends SimulationRun {
   readonly script: Script;
   /** The simulated Regions and their stores at the start. */
-  readonly layout: Layout;
+  readonly layout: RegionLayout;
 
   /** The cluster with the settings and the store states at the end. */
   readonly described: Description;
@@ -31,7 +31,7 @@ export interface Ending extends SimulationRun {
   /** The obstacles that keep PD from creating the missing copies. */
   readonly obstacles: readonly MissingCopyObstacle[];
   /** For each unfinished operation, the obstacles that keep PD from emptying the stores being scaled in. */
-  readonly obstaclesByOperation: ReadonlyMap<Progress, readonly MissingCopyObstacle[]>;
+  readonly obstaclesByOperation: ReadonlyMap<OperationProgress, readonly MissingCopyObstacle[]>;
   /** Returns the obstacles that keep PD from meeting the rules that an operation has put in force. */
   readonly unmetRules: () => readonly MissingCopyObstacle[];
   /** The fraction of Regions that ended up with two copies on one machine. */
@@ -41,7 +41,7 @@ export interface Ending extends SimulationRun {
 /** The maximum number of Regions to search for a placement rule that PD cannot meet. */
 const maxCheckedRegions = 200;
 
-export function endingOf(run: SimulationRun, layout: Layout): Ending {
+export function endingOf(run: SimulationRun, layout: RegionLayout): Ending {
   const { stage, operations } = run;
   const { script, periods, faults, world, ledger, pd } = stage;
   const last = periods.at(-1);
@@ -62,10 +62,10 @@ export function endingOf(run: SimulationRun, layout: Layout): Ending {
     ...unplannedFaults.flatMap(({ endedMs }) => [...endedMs.values()]),
     ...faults.bucketOutages.flatMap(({ toMs }) => toMs ?? []),
   ];
-  const obstaclesFor = (regions: Layout['regions']) =>
+  const obstaclesFor = (regions: RegionLayout['regions']) =>
     pd.hasMajority ? missingCopyObstacles(described, world, regions) : [];
   // `operation.leaves` are the nodes that the operation scales in. They count only once it has started.
-  const regionsOnLeavingStores = ({ operation, startsMs }: Progress) => {
+  const regionsOnLeavingStores = ({ operation, startsMs }: OperationProgress) => {
     const storeIndexes =
       startsMs === undefined ? [] : stage.storesOf(operation.leaves).map(({ storeIndex }) => storeIndex);
     return world.regions.filter(({ peers }) =>

@@ -18,8 +18,8 @@ import type { FailureMode } from '../../input/formats/scenario/scenario';
 import type { TimeRange } from '../../model/results/results';
 import type { SimulatedEvent } from '../../model/results/simulation/event';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
-import { hitSide, nodesIn, type Step, silences } from '../../simulator/simulation/script/script';
-import type { Progress } from '../../simulator/simulation/stage';
+import { hitSide, nodesIn, type ScriptStep, silences } from '../../simulator/simulation/script/script';
+import type { OperationProgress } from '../../simulator/simulation/stage';
 import { type Ending, selectorNames } from './ending';
 import { electionsOf, gapQuantileMs } from './leaderless';
 import { operationName } from './operations';
@@ -28,7 +28,7 @@ import { repairSoFar } from './repair-result';
 import { replicationEvents } from './replication';
 
 /** Adds an event whose sentence is `subject` followed by `what`. `step` is the step that causes the event. */
-type AddEvent = (tMs: number, what: Template | Message, subject: Wording, step?: Step) => void;
+type AddEvent = (tMs: number, what: Template | Message, subject: Wording, step?: ScriptStep) => void;
 
 const failurePhrases: Readonly<Record<FailureMode['kind'], Template>> = {
   crash: tr('fails'),
@@ -143,12 +143,12 @@ export function timeline(
 }
 
 /** Returns what an operation does at `tMs`, which is its time in the script or its end. */
-export function operationPhrase({ startsMs, endsMs }: Progress, tMs: number): Template {
+export function operationPhrase({ startsMs, endsMs }: OperationProgress, tMs: number): Template {
   if (startsMs === undefined) return messages.refused;
   return endsMs === tMs ? messages.ends : messages.begins;
 }
 
-function addStepEvents({ operations, stage }: Ending, step: Step, tMs: number, add: AddEvent): void {
+function addStepEvents({ operations, stage }: Ending, step: ScriptStep, tMs: number, add: AddEvent): void {
   if (step.kind === 'heal') {
     // A store is "buried" if an unsafe recovery has removed it. It cannot come back, because PD refuses it.
     const isBuried = step.nodes.some(

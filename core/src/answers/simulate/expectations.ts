@@ -12,7 +12,7 @@ import {
 } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printBytes, printDuration, printNumber, printShare } from '../../base/units/print';
-import type { Comparison } from '../../input/formats/scenario/scenario';
+import type { ComparisonSign } from '../../input/formats/scenario/scenario';
 import type { ExpectationResult } from '../../model/results/results';
 import type { WrittenResult } from '../../model/results/simulation/writes-result';
 import { clientOf } from '../../simulator/simulation/client';
@@ -62,7 +62,7 @@ const neverMessageByMetric: Readonly<Record<string, Template>> = {
 };
 
 /** For each comparison, the signs of the difference (simulated value minus expected value) that satisfy it. */
-const satisfyingSigns: Readonly<Record<Comparison, readonly number[]>> = {
+const satisfyingSigns: Readonly<Record<ComparisonSign, readonly number[]>> = {
   '<': [-1],
   '<=': [-1, 0],
   '>': [1],

@@ -12,7 +12,7 @@ import { type AnswerOutcome, headlineOf } from '../../model/results/outcome';
 import type { SimulateResult } from '../../model/results/results';
 import { troublesOf } from '../../model/results/simulation/likely';
 import { trouble, withCheck } from '../../model/results/verdict';
-import { nodesIn, type Script, type Step } from '../../simulator/simulation/script/script';
+import { nodesIn, type Script, type ScriptStep } from '../../simulator/simulation/script/script';
 import { ifBySubnet } from '../conditions/likely';
 import { isOneLoss } from './after-simulation';
 import { withoutTicks } from './network/cut';
@@ -38,7 +38,7 @@ type Simulation = Unrendered<SimulateResult>;
  */
 export function likelyScript(script: Script): Script | undefined {
   if (!script.steps.some((step) => step.kind === 'fail' && step.likely)) return undefined;
-  const steps = script.steps.map((step): Step => {
+  const steps = script.steps.map((step): ScriptStep => {
     if (step.kind === 'fail') return { ...step, ...step.likely };
     if (step.kind === 'do' || step.mends) return step;
     // The step is a heal, which must also bring back the guessed nodes.

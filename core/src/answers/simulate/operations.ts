@@ -14,8 +14,8 @@ import type { Unrendered } from '../../base/messages/rendered';
 import { printBandwidth, printBytes, printDuration, printNumber } from '../../base/units/print';
 import type { ScenarioOperation } from '../../input/formats/scenario/scenario';
 import type { OperationResult } from '../../model/results/operation-result';
-import type { Limit } from '../../simulator/pd/pace';
-import type { Progress } from '../../simulator/simulation/stage';
+import type { PaceLimit } from '../../simulator/pd/pace';
+import type { OperationProgress } from '../../simulator/simulation/stage';
 import { assumedData, timeAssuming } from '../conditions/assumed-data';
 import type { Ending } from './ending';
 import { recoveryReasons } from './recovery';
@@ -83,7 +83,7 @@ const speedTemplates = {
   io_write_bandwidth_max: tr('io_write_bandwidth_max ({stores} × {value}/s)'),
   iops: tr('the disk IOPS (enough for {stores} × {value}/s)'),
 };
-const limitTemplates: Readonly<Record<Limit['name'], Template>> = {
+const limitTemplates: Readonly<Record<PaceLimit['name'], Template>> = {
   'add-peer': storeLimit,
   'remove-peer': storeLimit,
   ...speedTemplates,
@@ -93,7 +93,7 @@ const limitTemplates: Readonly<Record<Limit['name'], Template>> = {
 };
 
 /** Returns a message with the setting or the hardware that limits how fast copies move, and its value. */
-export function limitMessage({ name, value, stores, link }: Limit): Message {
+export function limitMessage({ name, value, stores, link }: PaceLimit): Message {
   if (link !== undefined) {
     const [one, other] = link.between;
     const speeds = { bandwidth: printBandwidth(value), enough: printBandwidth(link.enough) };
@@ -113,7 +113,7 @@ export function trimmedLimit(limit: Message): Message {
   return localized((language) => render(limit, language).trim());
 }
 
-export function operationName({ operation: { what, subject } }: Progress): Message {
+export function operationName({ operation: { what, subject } }: OperationProgress): Message {
   return message(nameTemplates[what], { subject });
 }
 
@@ -178,7 +178,7 @@ export function operationMessages(ending: Ending): Message[] {
 /** Returns what determines the duration of an operation, or undefined if the operation takes no time. */
 export function bottleneckOf(
   { stage, described }: Ending,
-  { operation, moves, leaders, limit = stage.pd.pace.limitOf(moves) }: Progress,
+  { operation, moves, leaders, limit = stage.pd.pace.limitOf(moves) }: OperationProgress,
 ): Message | undefined {
   if (limit !== undefined) return limitMessage(limit);
   if (operation.what === 'recover')
@@ -191,7 +191,7 @@ export function bottleneckOf(
     : message(messages.leaders, { value: described.view.config.schedule.leaderScheduleLimit });
 }
 
-function whyUnfinished(ending: Ending, progress: Progress): Wording {
+function whyUnfinished(ending: Ending, progress: OperationProgress): Wording {
   const [obstacle] = ending.obstaclesByOperation.get(progress) ?? [];
   const args = {
     replicas: ending.described.view.config.replication.maxReplicas,
@@ -202,7 +202,7 @@ function whyUnfinished(ending: Ending, progress: Progress): Wording {
 
 function reasonOf(
   { stage, described, isCutShort }: Ending,
-  { operation, refusal, waitsFor }: Progress,
+  { operation, refusal, waitsFor }: OperationProgress,
 ): keyof typeof reasons {
   if (refusal !== undefined) return refusal;
   if (waitsFor !== undefined) return 'down';

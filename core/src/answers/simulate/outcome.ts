@@ -114,7 +114,7 @@ function wordsFor(result: SimulationFigures): Record<keyof typeof slowDiskMessag
 const serviceConditions: readonly ConditionName[] = ['quorums', 'pd', 'tidb', 'tiproxy'];
 
 export type SimulationFigures = Omit<Unrendered<SimulateResult>, 'outcome' | 'verdict'>;
-export type Objectives = Unrendered<SimulateVerdict>['objectives'];
+export type ObjectiveResults = Unrendered<SimulateVerdict>['objectives'];
 
 /** Returns the longest downtime, or null if it never ends. It does not end while any data stays offline, however little. */
 export function longestDowntimeMs(
@@ -131,7 +131,7 @@ export function longestDowntimeMs(
 export function simulateOutcome(
   ending: Ending,
   result: SimulationFigures,
-  objectives: Objectives,
+  objectives: ObjectiveResults,
   writesGuess?: Guess,
 ): Unrendered<AnswerOutcome> {
   const { script } = ending;

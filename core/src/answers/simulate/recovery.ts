@@ -4,7 +4,7 @@ import { sum } from '../../base/collections/sum';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { onlineRecoverySince, type RecoveryStage } from '../../engines/raft/tikv/unsafe-recovery';
-import type { Step } from '../../simulator/simulation/script/script';
+import type { ScriptStep } from '../../simulator/simulation/script/script';
 import type { RecoveryRefusal } from '../../simulator/simulation/stage';
 import type { Ending } from './ending';
 import { drAutoSyncOf } from './replication';
@@ -124,7 +124,7 @@ export function recoveryHeadline(ending: Ending): Message | undefined {
 /** Returns the stages of the recoveries as timeline events whose subject is PD. */
 export function recoveryEvents({
   stage,
-}: Ending): { readonly tMs: number; readonly what: Template; readonly step: Step }[] {
+}: Ending): { readonly tMs: number; readonly what: Template; readonly step: ScriptStep }[] {
   const { regionHeartbeatMs } = stage.script.described.raftstore;
   return [...stage.recoveries].flatMap(([step, recovery]) =>
     recovery.stages.flatMap(({ tMs, stage: stageName }) => {

@@ -4,7 +4,7 @@ import { fillsAround } from '../../base/facts/assumed-fill';
 import { isStore } from '../../input/cluster/cluster';
 import type { Description } from '../../model/description/describe';
 import type { RepairResult } from '../../model/results/results';
-import type { RepairOutcome as Repair } from '../../simulator/simulation/ledger';
+import type { RepairTotals } from '../../simulator/simulation/ledger';
 import { harmedByFailover, podTroubleOf } from '../diagnosis/advice/pod-trouble';
 import type { Ending } from './ending';
 
@@ -12,7 +12,7 @@ import type { Ending } from './ending';
  * Returns the repair so far. Its `endsMs` is undefined if the repair stopped with copies still missing. A repair stops
  * when PD loses its majority, or when the simulated time runs out while PD is still at work.
  */
-export function repairSoFar({ stage, isCutShort }: Ending): Repair {
+export function repairSoFar({ stage, isCutShort }: Ending): RepairTotals {
   const repair = stage.ledger.outcome();
   const isStopped = (isCutShort && !stage.pd.patrol.isIdle) || !stage.pd.hasMajority;
   const isUnfinished = isStopped && stage.ledger.lacking().length > 0;
@@ -70,7 +70,7 @@ type RepairRange = NonNullable<RepairResult['range']>;
  */
 function rangeField(
   { data, openIsolation }: Description,
-  repair: Repair,
+  repair: RepairTotals,
   maxSafeFill: number | undefined,
 ): { readonly range?: RepairRange } {
   const { endsMs = null, bytes } = repair;
@@ -89,7 +89,11 @@ function rangeField(
  * Scales the repair, which was simulated with the middle estimate of the disk fill, to the low and high estimates.
  * Regions keep their size, so more data takes proportionally longer.
  */
-function rangeOf({ startsMs, endsMs, bytes }: Repair, assumedFill: number, maxSafeFill = 1): RepairRange {
+function rangeOf(
+  { startsMs, endsMs, bytes }: RepairTotals,
+  assumedFill: number,
+  maxSafeFill = 1,
+): RepairRange {
   const fills = fillsAround(assumedFill);
   const endAt = (fill: number) => {
     if (startsMs === undefined || endsMs === undefined || fill > maxSafeFill) return null;

@@ -45,7 +45,7 @@ import { failureExpression, failureNames } from './network/title';
 import { nextStepsOf } from './next';
 import { operationMessages, operationResults } from './operations';
 import { offlineByStore, outageOf, proxyGapOf } from './outage';
-import { longestDowntimeMs, type Objectives, type SimulationFigures, simulateOutcome } from './outcome';
+import { longestDowntimeMs, type ObjectiveResults, type SimulationFigures, simulateOutcome } from './outcome';
 import { partialFailureMessages } from './partial-failures';
 import { mayHaveLostWrites, recoveredOf, recoveryMessages } from './recovery';
 import { simulationRemarks } from './remarks';
@@ -336,7 +336,7 @@ function absencesOf({ stage, operations }: Ending): Absence[] {
 }
 
 /** Judges the plan's objectives on recovery. Nothing bounds the age of lost writes, so any loss misses `rpo`. */
-function objectivesOf(ending: Ending, downtimeMs: number): Objectives {
+function objectivesOf(ending: Ending, downtimeMs: number): ObjectiveResults {
   const { rto, rpo } = ending.script.start.demand.subject.plan?.objectives ?? {};
   const keepsWrites = !mayHaveLostWrites(ending);
   return [

@@ -24,7 +24,7 @@ import { lastingErrors } from '../../model/results/simulation/lasting';
 import { recoveredShare } from '../../simulator/simulation/client';
 import { nodesIn } from '../../simulator/simulation/script/script';
 import { type SharePoint, shareAt } from '../../simulator/simulation/shares';
-import type { Period, Progress } from '../../simulator/simulation/stage';
+import type { OperationProgress, Period } from '../../simulator/simulation/stage';
 import { plainReasons } from '../diagnosis/messages/reasons';
 import { openIsolation } from './course/repair-story';
 import { storeName } from './course/store-names';
@@ -50,7 +50,7 @@ const names = {
   end: tr('End'),
 };
 
-const operationNames: Readonly<Record<Progress['operation']['what'], Template>> = {
+const operationNames: Readonly<Record<OperationProgress['operation']['what'], Template>> = {
   scaleIn: tr('Scale-in'),
   scaleOut: tr('Scale-out'),
   evictLeader: tr('Eviction'),
@@ -191,7 +191,7 @@ function sentenceOf({ name, what }: { readonly name: Wording; readonly what: Wor
 
 /** Returns the failures, heals and operations of the script, and the ends of the operations. */
 function scriptedSteps({ script, operations }: Ending, { events }: Figures): Candidate[] {
-  const operationStep = (progress: Progress, tMs: number, what: Template): Candidate => ({
+  const operationStep = (progress: OperationProgress, tMs: number, what: Template): Candidate => ({
     kind: 'operation',
     tMs,
     name: sentenceOf({ name: message(operationNames[progress.operation.what]), what: message(what) }),

@@ -10,12 +10,12 @@ import type { OutcomeStatus } from '../../model/results/outcome';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
 import type { WritesResult, WrittenResult } from '../../model/results/simulation/writes-result';
 import { type RemarkRow, remarksFrom } from '../../model/results/statements/remark';
-import type { Cause } from '../../simulator/writes/flows';
+import type { RefusingLimit } from '../../simulator/writes/flows';
 import type { Ending } from './ending';
 import { growthHeadline, growthLimit, type WritesHeadline } from './growth';
 import { keptLogOf, keptLogRemarks } from './kept-log';
 
-const limitNames: Readonly<Record<Cause, Template>> = {
+const limitNames: Readonly<Record<RefusingLimit, Template>> = {
   'hot-region': tr('one hot Region'),
   'disk-bandwidth': tr('disk bandwidth'),
   cpu: tr('TiKV’s CPU'),

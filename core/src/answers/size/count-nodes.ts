@@ -14,7 +14,7 @@ import { sources } from '../../model/sizing/assumptions';
 import type { Demand } from '../../model/sizing/demand';
 import { lazyInterval } from '../../model/sizing/intervals';
 import type { Outlook } from '../../model/sizing/work';
-import { type Search, type SmallestFleet, searchesOf } from './search';
+import { type CountSearch, type SmallestFleet, searchesOf } from './search';
 
 /** Returns the searches that find a cluster's smallest fleet. Components on the same machines are searched together. */
 const searchesFor = remembered((described: Description) =>
@@ -22,9 +22,9 @@ const searchesFor = remembered((described: Description) =>
 );
 
 /** The node counts of one component. Each count is searched for on first use. */
-export interface Counter {
+export interface NodeCounter {
   readonly component: Component;
-  readonly search: Search;
+  readonly search: CountSearch;
   /** Returns the smallest fleet that is enough for an outlook. */
   readonly smallest: (outlook: Outlook) => SmallestFleet;
   /** Returns the number of this component's nodes in that fleet. */
@@ -34,13 +34,13 @@ export interface Counter {
 }
 
 /** Returns a counter for each component except PD. For the cluster's own demand the counters are cached and shared. */
-export function countersOf(described: Description, demand: Demand): readonly Counter[] {
+export function countersOf(described: Description, demand: Demand): readonly NodeCounter[] {
   return demand === described.demand ? cachedCounters(described) : newCounters(described, demand);
 }
 
 const cachedCounters = remembered((described: Description) => newCounters(described, described.demand));
 
-function newCounters(described: Description, demand: Demand): Counter[] {
+function newCounters(described: Description, demand: Demand): NodeCounter[] {
   const componentOrder = [...leastNodes(described.demand.subject).keys()];
   return searchesFor(described)
     .flatMap((search) => {
@@ -49,7 +49,7 @@ function newCounters(described: Description, demand: Demand): Counter[] {
         cached(smallestCache, `${hasGrowth(demand) ? outlook.month : 0} ${outlook.end}`, () =>
           search.smallest(demand, outlook),
         );
-      return search.components.map((component): Counter => {
+      return search.components.map((component): NodeCounter => {
         const count = (outlook: Outlook) => nodeCount(smallest(outlook).fleet.groups, component);
         const range = (month: number) => lazyInterval((end) => count({ month, end }));
         return { component, search, smallest, count, range };
@@ -65,7 +65,7 @@ function newCounters(described: Description, demand: Demand): Counter[] {
 export function countedInputs(
   described: Description,
   demand: Demand,
-  counters: readonly Counter[],
+  counters: readonly NodeCounter[],
   horizon: number,
   orders: readonly Pick<Need, 'component' | 'count' | 'raisedFrom'>[] = [],
 ): [string, GivenValue][] {

@@ -12,7 +12,7 @@ import type { ForecastPoint, GrowthLimit } from '../../model/results/size-result
 import type { Demand } from '../../model/sizing/demand';
 import { firstTimeOf } from '../../model/sizing/forecast/deadline';
 import { dataChanges } from '../../model/sizing/forecast/forecast';
-import type { End } from '../../model/sizing/intervals';
+import type { IntervalEnd } from '../../model/sizing/intervals';
 import { usableBytes } from './usable';
 
 const messages = {
@@ -35,7 +35,7 @@ export function growthOf(described: Description, today: string | undefined): Gro
     .flatMap(({ limit, bytes: limitBytes, name, fill }): GrowthRow[] => {
       // Returns the month and the day on which the limit is reached, or undefined if it never is. The growth and the
       // limit are both uncertain, and the arguments choose the low, middle or high estimate of each.
-      const reachedAt = (end: End, limitEnd: End) =>
+      const reachedAt = (end: IntervalEnd, limitEnd: IntervalEnd) =>
         firstTimeOf(
           (month) =>
             fill === undefined
@@ -90,7 +90,7 @@ export function forecastPoints(
 ): ForecastPoint[] {
   const data = sheet.value('data');
   if (!dataChanges(forecast) || data === undefined || data.mid <= 0) return [];
-  const bytesAfter = (month: number, end: End) => Math.round(data[end] * growing.data(month, end));
+  const bytesAfter = (month: number, end: IntervalEnd) => Math.round(data[end] * growing.data(month, end));
   return Array.from({ length: forecastLength(limits) + 1 }, (_, month) => ({
     month,
     bytes: bytesAfter(month, 'mid'),

@@ -11,13 +11,13 @@ import { nodeCount } from '../../model/capacity/fleet';
 import { exceedsAnyLimit } from '../../model/capacity/judge';
 import type { Description } from '../../model/description/describe';
 import type { Demand } from '../../model/sizing/demand';
-import type { Counter } from './count-nodes';
+import type { NodeCounter } from './count-nodes';
 import { allowedMisses, futureCount, futuresFor } from './futures';
-import { maxMachines, type Search } from './search';
+import { type CountSearch, maxMachines } from './search';
 import { type Counts, withPresentMachines } from './sites';
 
 /** The machines at each site, for each search. Components on the same machines belong to one search. */
-export type FleetCounts = ReadonlyMap<Search, Counts>;
+export type FleetCounts = ReadonlyMap<CountSearch, Counts>;
 
 /** A component that still misses too many futures after this many steps is limited by something that nodes do not lift. */
 const maxSteps = 24;
@@ -29,14 +29,14 @@ interface Verdicts {
 }
 
 export class LikelyCounts {
-  private readonly searches: readonly Search[];
+  private readonly searches: readonly CountSearch[];
   private readonly futures: readonly Demand[];
-  private readonly verdicts = new Map<Search, Verdicts[]>();
+  private readonly verdicts = new Map<CountSearch, Verdicts[]>();
 
   /** `counters` are those of the components whose count follows from a load. */
   constructor(
     private readonly described: Description,
-    private readonly counters: readonly Counter[],
+    private readonly counters: readonly NodeCounter[],
     private readonly horizon: number,
   ) {
     this.futures = futuresFor(described.demand);
@@ -60,7 +60,7 @@ export class LikelyCounts {
       for (const counter of this.counters) if (counter.search === worst.search) fleet = grown(fleet, counter);
     }
     // The component that grew most gains least from its last machines, so it gives them back first.
-    const addedTo = (counter: Counter) => countIn(fleet, counter) - countIn(owned, counter);
+    const addedTo = (counter: NodeCounter) => countIn(fleet, counter) - countIn(owned, counter);
     for (const counter of [...this.counters].sort((a, b) => addedTo(b) - addedTo(a)))
       fleet = this.lowered(fleet, counter, owned, share, maxMachines);
     fleet = this.traded(fleet, owned, share);
@@ -87,7 +87,7 @@ export class LikelyCounts {
   }
 
   /** Returns the futures in which the components of a search have too few nodes at the horizon. */
-  private missedBy(search: Search, fleet: FleetCounts): Demand[] {
+  private missedBy(search: CountSearch, fleet: FleetCounts): Demand[] {
     return this.futures.filter(this.missTest(search, fleet));
   }
 
@@ -139,7 +139,7 @@ export class LikelyCounts {
 
   private lowered(
     fleet: FleetCounts,
-    { search, component }: Counter,
+    { search, component }: NodeCounter,
     least: FleetCounts,
     share: number,
     guess: number,
@@ -159,7 +159,7 @@ export class LikelyCounts {
    * Returns a function that says whether the components of a search miss a future. More machines seldom do harm, so
    * each result also decides most smaller or larger counts.
    */
-  private missTest(search: Search, fleet: FleetCounts) {
+  private missTest(search: CountSearch, fleet: FleetCounts) {
     const components = this.counters.flatMap((counter) =>
       counter.search === search ? counter.component : [],
     );
@@ -188,17 +188,17 @@ export class LikelyCounts {
 }
 
 /** Returns the counts of one search in a fleet, by default today's. */
-function countsOf(fleet: FleetCounts, search: Search): Counts {
+function countsOf(fleet: FleetCounts, search: CountSearch): Counts {
   return fleet.get(search) ?? search.today;
 }
 
 /** Returns the number of a component's nodes in a fleet. */
-export function countIn(fleet: FleetCounts, { search, component }: Counter): number {
+export function countIn(fleet: FleetCounts, { search, component }: NodeCounter): number {
   return nodeCount(search.fleetWith(countsOf(fleet, search)).groups, component);
 }
 
 /** Returns the fleet with more machines at the smallest sites of each tier of a component. */
-function grown(fleet: FleetCounts, { search, component }: Counter): FleetCounts {
+function grown(fleet: FleetCounts, { search, component }: NodeCounter): FleetCounts {
   return new Map(fleet).set(search, search.grown(countsOf(fleet, search), component));
 }
 

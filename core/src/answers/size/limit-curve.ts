@@ -31,7 +31,7 @@ import { lazyInterval } from '../../model/sizing/intervals';
 import type { Outlook } from '../../model/sizing/work';
 import { needsSampleOf } from '../judge/losses';
 import { unknownIfGuessed } from '../objectives/capacity';
-import type { Counter } from './count-nodes';
+import type { NodeCounter } from './count-nodes';
 import { proposedOrdersOf } from './needs';
 import type { Order } from './order';
 import { orderedCountsOf } from './verdict/accepted-orders';
@@ -51,12 +51,12 @@ const stepCount = 12;
  */
 export function* limitCurve(
   described: Description,
-  counters: readonly Counter[],
+  counters: readonly NodeCounter[],
   orders: readonly Order[],
   { horizon, today }: CurveOptions,
 ): Steps<Unrendered<LimitCurve> | null> {
   const { demand } = described;
-  const orderOf = ({ component }: Counter) => orders.find((order) => order.component === component);
+  const orderOf = ({ component }: NodeCounter) => orders.find((order) => order.component === component);
   // Skip the components whose load is unknown. Their orders give no reason for the count, so `because` is null.
   // It is also null if no count is enough, but such a component does reach a limit.
   const searchedCounters = counters.filter(
@@ -138,7 +138,7 @@ function repairShareOf(described: Description, id: string): number {
 }
 
 /** Returns a counter together with a function that gives the usages for these machine counts, by default today's. */
-function withUsages(counter: Counter, counts = counter.search.today): Counter & JudgedComponent {
+function withUsages(counter: NodeCounter, counts = counter.search.today): NodeCounter & JudgedComponent {
   return {
     ...counter,
     usages: (...question) => counter.search.usages(counts, ...question),

@@ -1,6 +1,6 @@
 /**
  * Computes an order for each component: the needed count, the hardware of a node (`each`), the locations, and the
- * resource that decides the count. A `Counter` searches for the node count of one component. A lack is a resource over
+ * resource that decides the count. A `NodeCounter` searches for the node count of one component. A lack is a resource over
  * its limit, or too few nodes for the replicas.
  */
 
@@ -29,7 +29,7 @@ import { diskBytesReader } from '../../model/sizing/disk-parts';
 import { median, memoryOf } from '../../model/sizing/hardware';
 import { statedFillOf } from '../../model/sizing/measured/stated-fill';
 import { listsOnlyStores } from '../../model/sizing/subject';
-import { type Counter, countedInputs, countersOf } from './count-nodes';
+import { countedInputs, countersOf, type NodeCounter } from './count-nodes';
 import { extraNodes, newNodesOf } from './new-nodes';
 import { needSentence, type Order } from './order';
 import { firstScarce } from './schedule/cause';
@@ -43,7 +43,7 @@ import { limitingTypeOf } from './verdict/type-notes';
 const countFormula = /^(?:tidb|tikv|tiflash)_count$|^tikv_stores_for_/;
 
 /** A cache of orders by counters and horizon. The verdict, the cost and a rule all ask for the same orders. */
-const orderCache = remembered((_: readonly Counter[]) => new Map<number, readonly Order[]>());
+const orderCache = remembered((_: readonly NodeCounter[]) => new Map<number, readonly Order[]>());
 
 /**
  * Proposes what the cluster needs within `horizon` months by the middle estimates. Each count comes from a search,
@@ -62,7 +62,7 @@ function newOrders(
   described: Description,
   horizon: number,
   demand: Demand,
-  counters: readonly Counter[],
+  counters: readonly NodeCounter[],
 ): Order[] {
   const planSetsCounts = demand.subject.plan?.formulas.some(({ name }) => countFormula.test(name));
   const sheet = planSetsCounts
@@ -94,7 +94,7 @@ function withDisk(order: Order, disks: readonly DiskOrder[]): Order {
   return disk === undefined ? order : { ...order, each: { ...order.each, diskBytes: disk.bytes } };
 }
 
-function orderOf(described: Description, demand: Demand, counter: Counter, horizon: number): Order {
+function orderOf(described: Description, demand: Demand, counter: NodeCounter, horizon: number): Order {
   const { component, search } = counter;
   const present = instancesOf(demand.subject.cluster, component).length;
   const count = counter.range(horizon);
@@ -204,7 +204,7 @@ export function lostLevelOf(
 
 /** Returns what the counter's own component lacks with these counts, by the middle estimates. */
 function lacksOf(
-  { component, search }: Counter,
+  { component, search }: NodeCounter,
   counts: Counts,
   demand: Demand,
   month: number,
@@ -213,7 +213,7 @@ function lacksOf(
 }
 
 /** Returns the reason for a count: what would run short first with one machine fewer. */
-function reasonFor(counter: Counter, demand: Demand, month: number): Resource | 'failures' {
+function reasonFor(counter: NodeCounter, demand: Demand, month: number): Resource | 'failures' {
   const { component, search, smallest } = counter;
   const { counts } = smallest({ month, end: 'mid' });
   const componentSites = [...counts]
@@ -301,7 +301,7 @@ function monitoringOrder(described: Description, demand: Demand, horizon: number
 /** Returns a function that gives an order's count in any month. */
 export function monthlyCount(
   order: Order,
-  counters: readonly Counter[],
+  counters: readonly NodeCounter[],
   horizon: number,
 ): (month: number) => number {
   const counter =
@@ -327,7 +327,7 @@ export function monthlyCount(
 /** Returns an order with its count for each month up to the horizon, and with its sentence. */
 export function needOf(
   order: Order,
-  counters: readonly Counter[],
+  counters: readonly NodeCounter[],
   horizon: number,
   today?: string,
 ): Omit<Unrendered<Need>, 'costPerMonth' | 'safeCount' | 'basis'> {

@@ -10,7 +10,7 @@ import { componentNames, roleOf, scopeName } from '../../model/sizing/components
 import type { Demand } from '../../model/sizing/demand';
 import type { Outlook } from '../../model/sizing/work';
 import { reserveShortageOf } from '../conditions/reserve-shortage';
-import { type Counter, countersOf } from './count-nodes';
+import { countersOf, type NodeCounter } from './count-nodes';
 import { maxMachines } from './search';
 
 const messages = {
@@ -34,10 +34,10 @@ const messages = {
 
 /**
  * Returns why even the largest node counts are not enough for this outlook, or undefined if some count is enough. A
- * `Counter` searches for the node count of one component.
+ * `NodeCounter` searches for the node count of one component.
  */
 export function outOfReach(
-  counters: readonly Counter[],
+  counters: readonly NodeCounter[],
   demand: Demand,
   outlook: Outlook,
 ): Message | undefined {

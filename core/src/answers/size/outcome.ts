@@ -32,7 +32,7 @@ import { locationAssumption, pdAssumptions, quorumAssumptions } from '../conditi
 import { ifBySubnet } from '../conditions/likely';
 import { limitChecks } from '../conditions/limits';
 import { withUnknownLoad } from '../conditions/unknown-load';
-import type { Judgement } from '../objectives/judgement';
+import type { ObjectiveJudgement } from '../objectives/judgement';
 import { goalNames, type NamedObjectiveJudgement } from '../objectives/objectives';
 import { isLikelySurvival } from '../survive/outcome';
 import { countersOf } from './count-nodes';
@@ -322,7 +322,7 @@ function limitTrouble(uses: SizeResult['uses']): Trouble | undefined {
 }
 
 /** Returns the key of the plan that would settle a guess. */
-function assumptionBehind({ component, resource, missing }: Usage & Judgement): Assumption {
+function assumptionBehind({ component, resource, missing }: Usage & ObjectiveJudgement): Assumption {
   const key = `hardware.${roleOf(component)}.${resource === 'cpu' ? 'cpu' : 'disk'}`;
   return { sources: [missing === 'hardware' ? key : 'workload.tables'] };
 }

@@ -25,7 +25,7 @@ import { fillsUnknownDisks, withoutGuessedDisks } from '../../model/disks/accoun
 import type { Component } from '../../model/results/size-result';
 import { type Demand, knowsLoad } from '../../model/sizing/demand';
 import type { Outlook } from '../../model/sizing/work';
-import { type Counts, resized, type Site, sitesOf } from './sites';
+import { type Counts, type NodeSet, resized, sitesOf } from './sites';
 
 /** The maximum number of machines of one component. No published cluster comes near it. */
 export const maxMachines = 10_000;
@@ -50,22 +50,22 @@ interface Lifetime {
 }
 
 /** Returns one search for each set of components that share machines, because they compete for the same cores. */
-export function searchesOf(fleet: Fleet, components: readonly Component[]): Search[] {
+export function searchesOf(fleet: Fleet, components: readonly Component[]): CountSearch[] {
   let sets = components.map((component) => [component]);
   for (const { processes } of fleet.groups) {
     const sharingSets = sets.filter((set) => processes.some(({ component }) => set.includes(component)));
     if (sharingSets.length > 1)
       sets = [sharingSets.flat(), ...sets.filter((set) => !sharingSets.includes(set))];
   }
-  return sets.map((set) => new Search(fleet, set));
+  return sets.map((set) => new CountSearch(fleet, set));
 }
 
 /**
  * The search for one set of components. It caches the fleets that it builds, because the same fleets are tried for
  * several outlooks.
  */
-export class Search {
-  readonly sites: readonly Site[];
+export class CountSearch {
+  readonly sites: readonly NodeSet[];
   readonly today: Counts;
   private readonly baseFleet: Fleet;
   private readonly fleetCache = new Map<string, Fleet>();
@@ -129,7 +129,7 @@ export class Search {
    * moved.
    */
   smallest(demand: Demand, outlook: Outlook, accepts = this.acceptsIn(demand, outlook)): SmallestFleet {
-    const guess = (sites: readonly Site[]) => firstGuess(sites, withoutGuessedDisks(demand), outlook);
+    const guess = (sites: readonly NodeSet[]) => firstGuess(sites, withoutGuessedDisks(demand), outlook);
     let counts = this.today;
     if (!accepts(counts)) {
       const raisedTo = (perSite: number): Counts =>
@@ -151,7 +151,8 @@ export class Search {
       if (perSite === undefined) return { counts, fleet: this.fleetWith(counts), isAccepted: false };
       // Every site now has at least `perSite` machines, but only some sites need that many, so trim the others. If a
       // site's own guess is less than half of `perSite`, its search starts at that guess, which saves steps.
-      const trimGuess = (sites: readonly Site[]) => (guess(sites) < perSite / 2 ? guess(sites) : maxMachines);
+      const trimGuess = (sites: readonly NodeSet[]) =>
+        guess(sites) < perSite / 2 ? guess(sites) : maxMachines;
       counts = this.traded(this.withoutSpareNewMachines(counts, this.sites, accepts, trimGuess), accepts);
       if (this.components.length > 1) counts = this.withoutLastSpares(counts, accepts);
     }
@@ -232,9 +233,9 @@ export class Search {
   /** Returns the counts without the new machines that these sites do not need. `guess` gives the first count to try. */
   private withoutSpareNewMachines(
     start: Counts,
-    sites: readonly Site[],
+    sites: readonly NodeSet[],
     accepts: Accepts,
-    guess = (_: readonly Site[]) => maxMachines,
+    guess = (_: readonly NodeSet[]) => maxMachines,
   ): Counts {
     let counts = start;
     const kinds = [...groupBy(sites, growthKey).values()];
@@ -292,8 +293,8 @@ export class Search {
    */
   private trimmed(
     counts: Counts,
-    sites: readonly [Site, ...Site[]],
-    minMachinesOf: (site: Site) => number,
+    sites: readonly [NodeSet, ...NodeSet[]],
+    minMachinesOf: (site: NodeSet) => number,
     accepts: Accepts,
     guess: number,
   ): Counts {
@@ -303,7 +304,7 @@ export class Search {
     const countsAt = (step: number): Counts =>
       new Map([
         ...counts,
-        ...sites.map((site, index): [Site, number] => {
+        ...sites.map((site, index): [NodeSet, number] => {
           const perSite = Math.ceil((step - (index % stepsPerRound)) / stepsPerRound);
           return [site, Math.min(counts.get(site) ?? 0, Math.max(minMachinesOf(site), perSite))];
         }),
@@ -316,7 +317,7 @@ export class Search {
    * Returns true if the zones must have equal counts. That is so if each zone has a copy of all data, because a
    * smaller zone would then fill up first.
    */
-  private keepsZonesEqual({ component, tier, model }: Site): boolean {
+  private keepsZonesEqual({ component, tier, model }: NodeSet): boolean {
     const zones = this.sites.filter((site) => site.component === component && site.tier === tier).length;
     return (
       component === 'tikv' &&
@@ -333,7 +334,7 @@ export class Search {
 }
 
 /** Returns a key that is equal for sites that grow together: they have equal disks, and get equal shares of the queries. */
-export function growthKey({ component, tier, groups, servesApplication }: Site): string {
+export function growthKey({ component, tier, groups, servesApplication }: NodeSet): string {
   const disks = groups.map((group) =>
     sum(processesOf(group, 'tikv').map((one) => diskOf(group, one))).toPrecision(2),
   );
@@ -341,7 +342,7 @@ export function growthKey({ component, tier, groups, servesApplication }: Site):
 }
 
 /** Returns the machines that each site would need if the totals were spread evenly and nothing failed. */
-function firstGuess(sites: readonly Site[], { works, subject }: Demand, outlook: Outlook): number {
+function firstGuess(sites: readonly NodeSet[], { works, subject }: Demand, outlook: Outlook): number {
   const guesses = works.map(({ component, amount, typicalCapacity, limit }) => {
     const nodes = sum(
       sites.map((site) => (site.component === component ? processesOf(site.model, component).length : 0)),

@@ -1,6 +1,6 @@
 /**
  * Defines the sites at which machines of a component can be added or removed. A site is one tier in one zone. A *tier*
- * is a set of stores that match the same placement rules, such as all stores with `disk=ssd`. A `Group` is a number of
+ * is a set of stores that match the same placement rules, such as all stores with `disk=ssd`. A `FleetGroup` is a number of
  * equal machines in one location.
  */
 
@@ -12,7 +12,7 @@ import { rulesFor } from '../../model/capacity/copy-rules';
 import {
   diskOf,
   type Fleet,
-  type Group,
+  type FleetGroup,
   type Labels,
   pathOf,
   processesOf,
@@ -24,21 +24,21 @@ import { uniqueLabelValue } from '../../model/mean-shares/unique-label';
 import type { Component } from '../../model/results/size-result';
 import { roleOf } from '../../model/sizing/components';
 
-export interface Site {
+export interface NodeSet {
   readonly component: Component;
   /** The key that identifies the tier. */
   readonly tier: string;
   /** The machines that run the component here today. `present` is their number. */
-  readonly groups: readonly Group[];
+  readonly groups: readonly FleetGroup[];
   readonly present: number;
   /** True for the TiDB servers in the application's zone. They get all queries while one of them runs. */
   readonly servesApplication: boolean;
   /** The typical machine of the tier. New machines get its hardware, but run only this component. */
-  readonly model: Group;
+  readonly model: FleetGroup;
   /** Returns `count` new machines. They go to the racks with the fewest machines. */
-  readonly added: (count: number) => Group[];
+  readonly added: (count: number) => FleetGroup[];
   /** Picks `count` machines to remove, from the racks with the most machines. Returns how many each group loses. */
-  readonly removed: (count: number) => ReadonlyMap<Group, number>;
+  readonly removed: (count: number) => ReadonlyMap<FleetGroup, number>;
 }
 
 /**
@@ -46,7 +46,7 @@ export interface Site {
  * components may be added in any failure domain that has TiKV. With `usesAllZones`, components whose zones are known
  * may go to each zone of TiKV, even if the plan does not ask to survive the loss of one.
  */
-export function sitesOf(fleet: Fleet, component: Component, usesAllZones = false): Site[] {
+export function sitesOf(fleet: Fleet, component: Component, usesAllZones = false): NodeSet[] {
   const groupsRunning = (wanted: Component) =>
     fleet.groups.filter((group) => processesOf(group, wanted).length > 0);
   const componentGroups = groupsRunning(component);
@@ -63,7 +63,7 @@ export function sitesOf(fleet: Fleet, component: Component, usesAllZones = false
     const followsTikvDomains =
       component !== 'tikv' && tiers.size === 1 && domainKeys.length > 0 && tikvGroups.length > 0;
     // A slot is a location in which new machines may be placed.
-    const slotOf = ({ location }: Group): Labels =>
+    const slotOf = ({ location }: FleetGroup): Labels =>
       new Map(
         [...location].filter(([key]) =>
           followsTikvDomains ? domainKeys.includes(key) : !isMachineLevel(key),
@@ -83,7 +83,7 @@ export function sitesOf(fleet: Fleet, component: Component, usesAllZones = false
     ]
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .map(([, [slot]]) => slot);
-    return [...groupBy(slots, zoneOf)].map(([zone, zoneSlots]): Site => {
+    return [...groupBy(slots, zoneOf)].map(([zone, zoneSlots]): NodeSet => {
       const groups = members.filter((group) => group.count > 0 && zoneOf(slotOf(group)) === zone);
       const additions = evenDistributor(
         zoneSlots.map((location) => newMachine(model, component, location)),
@@ -91,7 +91,8 @@ export function sitesOf(fleet: Fleet, component: Component, usesAllZones = false
         1,
       );
       // Take the component off shared machines last, because those must still be paid for.
-      const removalOrder = (group: Group) => group.processes.length * 2 + Number(group.kind === model.kind);
+      const removalOrder = (group: FleetGroup) =>
+        group.processes.length * 2 + Number(group.kind === model.kind);
       return {
         component,
         tier,
@@ -112,7 +113,7 @@ export function sitesOf(fleet: Fleet, component: Component, usesAllZones = false
 }
 
 /** Returns a function that gives a location's zone. "Zone" means the coarsest label on which the TiKV stores differ. */
-export function zoneReader(tikvGroups: readonly Group[]): (location: Labels) => string {
+export function zoneReader(tikvGroups: readonly FleetGroup[]): (location: Labels) => string {
   const key = [...(tikvGroups[0]?.location.keys() ?? [])].find(
     (level) => new Set(tikvGroups.map(({ location }) => location.get(level))).size > 1,
   );
@@ -120,9 +121,9 @@ export function zoneReader(tikvGroups: readonly Group[]): (location: Labels) => 
 }
 
 /** Returns the plan's machine for the component, or else the median machine by disks and cores. */
-function typicalMachine(groups: readonly [Group, ...Group[]], component: Component): Group {
-  const disks = (group: Group) => sum(processesOf(group, component).map((one) => diskOf(group, one)));
-  const cores = ({ pools }: Group) => pools.find(({ resource }) => resource === 'cpu')?.capacity ?? 0;
+function typicalMachine(groups: readonly [FleetGroup, ...FleetGroup[]], component: Component): FleetGroup {
+  const disks = (group: FleetGroup) => sum(processesOf(group, component).map((one) => diskOf(group, one)));
+  const cores = ({ pools }: FleetGroup) => pools.find(({ resource }) => resource === 'cpu')?.capacity ?? 0;
   const standard = groups.filter(({ hasOwnHardware }) => !hasOwnHardware);
   const sorted = (standard.length > 0 ? standard : groups).toSorted(
     (a, b) => disks(a) - disks(b) || cores(a) - cores(b),
@@ -136,7 +137,7 @@ function typicalMachine(groups: readonly [Group, ...Group[]], component: Compone
 }
 
 /** Returns a copy of `model` in another location. It runs only `component`, and nothing of other clusters. */
-function newMachine(model: Group, component: Component, location: Labels): Group {
+function newMachine(model: FleetGroup, component: Component, location: Labels): FleetGroup {
   const processes = processesOf(model, component).map((one) => ({
     ...one,
     diskWeight: diskOf(model, one),
@@ -162,7 +163,7 @@ function newMachine(model: Group, component: Component, location: Labels): Group
 }
 
 /** Returns the model machine for a component that the cluster does not have yet. */
-function firstMachine({ rules }: Fleet, component: Component): Group {
+function firstMachine({ rules }: Fleet, component: Component): FleetGroup {
   const labels = component === 'tiflash' ? [{ key: 'engine', value: 'tiflash' }] : [];
   const processes = [
     { index: 0, component, labels: new Map(), rules: rulesFor(rules, component, labels), diskWeight: 1 },
@@ -180,13 +181,13 @@ function firstMachine({ rules }: Fleet, component: Component): Group {
  * even as possible, coarse levels first. The picks are remembered between calls.
  */
 function evenDistributor(
-  choices: readonly Group[],
-  present: readonly Group[],
+  choices: readonly FleetGroup[],
+  present: readonly FleetGroup[],
   step: 1 | -1,
-): (count: number) => Map<Group, number> {
+): (count: number) => Map<FleetGroup, number> {
   const counterByPath = new Map<string, { machines: number }>();
   // Returns the machine counters of the locations that contain a group, from coarse to fine.
-  const countersOf = ({ location }: Group) =>
+  const countersOf = ({ location }: FleetGroup) =>
     [...location].map((_, depth, labels) =>
       cached(counterByPath, pathOf(labels.slice(0, depth + 1)), () => ({ machines: 0 })),
     );
@@ -197,7 +198,7 @@ function evenDistributor(
     left: step > 0 ? Number.POSITIVE_INFINITY : group.count,
   }));
   // For each group, the indexes of the steps that picked it. [0, 3] means the first and the fourth step.
-  const picksByGroup = new Map<Group, number[]>(choices.map((group) => [group, []]));
+  const picksByGroup = new Map<FleetGroup, number[]>(choices.map((group) => [group, []]));
   let stepsTaken = 0;
   return (count) => {
     while (stepsTaken < count && candidates.length > 0) {
@@ -222,7 +223,7 @@ function evenDistributor(
 }
 
 /** The number of machines at each site. */
-export type Counts = ReadonlyMap<Site, number>;
+export type Counts = ReadonlyMap<NodeSet, number>;
 
 /** Returns the fleet with these counts. */
 export function resized(fleet: Fleet, counts: Counts): Fleet {

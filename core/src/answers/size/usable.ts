@@ -7,7 +7,7 @@ import { diskPoolOf } from '../../model/capacity/fleet';
 import { situationAllUp } from '../../model/capacity/judge';
 import type { Description } from '../../model/description/describe';
 import { partlyScaled } from '../../model/sizing/forecast/growing';
-import type { End } from '../../model/sizing/intervals';
+import type { IntervalEnd } from '../../model/sizing/intervals';
 
 /**
  * Returns the most logical data (one copy, before compression) that fills no store beyond the fraction `maxFill` of
@@ -22,7 +22,12 @@ export function usableBytes(described: Description, sheet: Sheet, maxFill: numbe
 }
 
 /** Returns the usable bytes for one end of the range of disk space per byte. */
-function usableAt(described: Description, sheet: Sheet, maxFill: number, end: End): number | undefined {
+function usableAt(
+  described: Description,
+  sheet: Sheet,
+  maxFill: number,
+  end: IntervalEnd,
+): number | undefined {
   const { diskBytes } = described.demand.subject.shapes.tikv;
   if (diskBytes === undefined) return undefined;
   const diskPerByte = sheet.value('disk_per_byte')?.[end];

@@ -31,7 +31,7 @@ import { judgeOrders } from './verdict/judge-orders';
 import { orderTrouble } from './verdict/order-trouble';
 
 /** A condition that does not hold, for one part of the cluster. */
-export interface Fault {
+export interface UnmetCondition {
   /** The name of the condition in a verdict. */
   readonly what: string;
   /** The component or the resource. A fault of one part must not hide that of another. */
@@ -64,22 +64,22 @@ const messages = {
 const noise = { quorums: 0.05, others: 0.01 };
 
 /** The faults of the later state. */
-export interface Comparison {
+export interface FaultComparison {
   /** The faults that are new or worse than in the earlier state, the worst first. */
-  readonly worse: readonly Fault[];
+  readonly worse: readonly UnmetCondition[];
   /** The faults that were at least as bad in the earlier state. */
-  readonly old: readonly Fault[];
+  readonly old: readonly UnmetCondition[];
 }
 
 /** Returns the faults of `later`, split into those that are new or worse, and those that `earlier` already had. */
-export function* worsening(earlier: Description, later: Description): Steps<Comparison> {
-  const worse: Fault[] = [];
-  const old: Fault[] = [];
+export function* worsening(earlier: Description, later: Description): Steps<FaultComparison> {
+  const worse: UnmetCondition[] = [];
+  const old: UnmetCondition[] = [];
   // A load that comes only with the room for a repair is a risk, but no reason to refuse that room.
-  const comesWithRoom = ({ resource = 'disk-space' }: Fault) =>
+  const comesWithRoom = ({ resource = 'disk-space' }: UnmetCondition) =>
     resource !== 'disk-space' && resource !== 'memory' && onlyAddsRoom(earlier, later);
   // Most changes end without a fault, so the earlier state is judged only if the later state has faults.
-  function* comparing(faultsOf: (described: Description) => Steps<Fault[]>): Steps<void> {
+  function* comparing(faultsOf: (described: Description) => Steps<UnmetCondition[]>): Steps<void> {
     const laterFaults = yield* faultsOf(later);
     const earlierFaults = laterFaults.length === 0 ? [] : yield* faultsOf(earlier);
     for (const fault of laterFaults) {
@@ -109,7 +109,7 @@ export function* worsening(earlier: Description, later: Description): Steps<Comp
   yield* comparing(objectiveFaults);
   yield* comparing(sizeFaults);
   yield* comparing(laterObjectiveFaults);
-  const worseThan = (a: Fault, b: Fault) => Number(isWorse(a.status, b.status));
+  const worseThan = (a: UnmetCondition, b: UnmetCondition) => Number(isWorse(a.status, b.status));
   worse.sort((a, b) => Number(b.isFatal) - Number(a.isFatal) || worseThan(b, a) - worseThan(a, b));
   return { worse, old };
 }
@@ -141,7 +141,7 @@ function nameOf({ level, isMachine }: FailureLevel): string {
   return isMachine ? 'machine' : levelWord(level).toLowerCase();
 }
 
-function* allUpFaults(described: Description): Steps<Fault[]> {
+function* allUpFaults(described: Description): Steps<UnmetCondition[]> {
   const models = modelsToJudge(described, 'sample');
   yield;
   if (models === undefined)
@@ -154,11 +154,11 @@ function* allUpFaults(described: Description): Steps<Fault[]> {
 }
 
 /** Returns the faults caused by the losses of one level. A cluster without that level is judged on all its levels. */
-function* lossFaults(described: Description, name: string): Steps<Fault[]> {
+function* lossFaults(described: Description, name: string): Steps<UnmetCondition[]> {
   const models = modelsToJudge(described, 'sample');
   if (models === undefined) return [];
   const namedLevels = models[0].levels.filter((failureLevel) => nameOf(failureLevel) === name);
-  const faults: Fault[] = [];
+  const faults: UnmetCondition[] = [];
   for (const failureLevel of namedLevels.length > 0 ? namedLevels : judgedLevels(described)) {
     const level = levelWord(failureLevel.level);
     for (const { domains, after } of yield* judgingLosses(models, failureLevel.domains)) {
@@ -182,7 +182,7 @@ function* lossFaults(described: Description, name: string): Steps<Fault[]> {
  * Returns the conditions that a loss breaks only if each machine is in the zone of its subnet. They rest on a guess, so
  * they are never fatal.
  */
-function likelyFaults(described: Description, after: AfterLoss, level: string): Fault[] {
+function likelyFaults(described: Description, after: AfterLoss, level: string): UnmetCondition[] {
   const failuresIn = (state: AfterLoss) =>
     breachesOf(described, state).filter(({ status }) => status === 'failed');
   return (after.likely?.() ?? []).flatMap(({ after: guessed, paths: [path = ''] }) =>
@@ -205,7 +205,7 @@ function likelyFaults(described: Description, after: AfterLoss, level: string): 
 function breachFaults(
   described: Description,
   after: AfterLoss,
-): (Omit<Fault, 'isFatal'> & Pick<Breach, 'guess'>)[] {
+): (Omit<UnmetCondition, 'isFatal'> & Pick<Breach, 'guess'>)[] {
   const { busy } = after.load;
   const perResource = busy
     .filter(({ scope }) => described.nodes.some(({ role }) => role === scope))
@@ -220,7 +220,7 @@ function breachFaults(
   return [...overall, ...perResource];
 }
 
-function* objectiveFaults(described: Description): Steps<Fault[]> {
+function* objectiveFaults(described: Description): Steps<UnmetCondition[]> {
   const objectives = yield* judgingObjectives(described, 0);
   return objectives.flatMap(({ objective, status, shortfall, message: why, unproved }) => {
     if (status === 'met') return [];
@@ -238,7 +238,7 @@ function* objectiveFaults(described: Description): Steps<Fault[]> {
 }
 
 /** Returns the objectives that growth breaks within the horizon. There is time to act, so none is fatal. */
-function* laterObjectiveFaults(described: Description): Steps<Fault[]> {
+function* laterObjectiveFaults(described: Description): Steps<UnmetCondition[]> {
   if (!hasGrowth(described.demand)) return [];
   const objectives = yield* judgingObjectives(described, plannedMonths(described), { depth: 'capacity' });
   return objectives.flatMap(({ objective, status, message: why }) =>
@@ -247,13 +247,13 @@ function* laterObjectiveFaults(described: Description): Steps<Fault[]> {
 }
 
 /** Returns the conditions of `size` that do not hold. Missing nodes and memory count for each component. */
-function* sizeFaults(described: Description): Steps<Fault[]> {
+function* sizeFaults(described: Description): Steps<UnmetCondition[]> {
   const proposed = proposedOrdersOf(described, plannedMonths(described));
   yield;
   // Trying an order of stores is slow, and can only raise its count. So it is tried here only if no store seems to lack.
   const lacksStores = proposed.some(({ component, short }) => component === 'tikv' && short !== null);
   const needs = lacksStores ? proposed : yield* findingOrders(described, plannedMonths(described));
-  const missingNodeFaults = needs.flatMap((need): Fault[] => {
+  const missingNodeFaults = needs.flatMap((need): UnmetCondition[] => {
     const { component, count, present, short } = need;
     if (short === null) return [];
     const unmet = orderTrouble(described, [markedIfGuessed(described, need, plannedMonths(described))]);
@@ -283,7 +283,7 @@ function* sizeFaults(described: Description): Steps<Fault[]> {
   return [...missingNodeFaults, ...memoryFaults, ...otherFaults];
 }
 
-function faultOf(what: string, { status, amount = 0, headlines: [headline] }: Trouble): Fault {
+function faultOf(what: string, { status, amount = 0, headlines: [headline] }: Trouble): UnmetCondition {
   return {
     what,
     status,

@@ -1,6 +1,6 @@
 /** Lists what the `survive` command assumes about the cluster's state, labels and locations. */
 
-import { type Arguments, type Message, message, type Template, tr } from '../../base/messages/message';
+import { type Message, type MessageArguments, message, type Template, tr } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
 import { labelValueIn } from '../../engines/placement/store/label';
 import { loadAssumptions } from '../../model/capacity/load-assumptions';
@@ -57,7 +57,7 @@ const messages = {
 };
 
 /** Adds one sentence to the list of assumptions. */
-type Note = (template: Template, args?: Arguments) => void;
+type Note = (template: Template, args?: MessageArguments) => void;
 
 /** Returns everything that the answer of `survive` assumes, one sentence each. */
 export function assumptionsOf(models: SurvivalModels): Message[] {

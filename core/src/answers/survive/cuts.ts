@@ -4,7 +4,7 @@
  */
 
 import { type FailureDomain, type FailureLevel, memberRoles } from '../../model/description/failures/levels';
-import type { CutResult } from '../../model/results/results';
+import type { FatalLossResult } from '../../model/results/results';
 import { stopsService } from '../../model/results/service';
 import { lossDamageOf } from '../judge/damage';
 import type { SurvivalModel } from '../judge/model';
@@ -21,7 +21,7 @@ export function* cutsOf(
   model: SurvivalModel,
   classesByLevel: ReadonlyMap<FailureLevel, readonly JudgedClass[]>,
   listsAll: boolean,
-): Generator<void, CutResult[]> {
+): Generator<void, FatalLossResult[]> {
   const levels = model.levels.filter(({ level }) => level !== 'store');
   const classes = levels.flatMap((level) => classesByLevel.get(level) ?? []);
   const fatalClasses = classes.filter(
@@ -33,7 +33,7 @@ export function* cutsOf(
       .map(({ example: [domain] }) => keyOf(model, domain)),
   );
   const isCut = (domain: FailureDomain) => singleCutKeys.has(keyOf(model, domain));
-  const results: CutResult[] = fatalClasses
+  const results: FatalLossResult[] = fatalClasses
     .filter(({ example }) => example.length === 1 || !example.some(isCut))
     .map(({ example, count, judgement }) => cutResult({ example, count }, judgement, judgement.service));
   // The classes above are within one level. Now judge the pairs that span two levels.
@@ -63,8 +63,8 @@ function keyOf({ equivalence }: SurvivalModel, domain: FailureDomain | undefined
 function cutResult(
   { example, count }: Pick<FailureClass, 'example' | 'count'>,
   { unavailable, lost }: { readonly unavailable: number; readonly lost: number },
-  service: CutResult['service'],
-): CutResult {
+  service: FatalLossResult['service'],
+): FatalLossResult {
   return { domains: example.map(({ path }) => path), count, unavailable, lost, service };
 }
 

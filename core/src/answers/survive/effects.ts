@@ -11,7 +11,7 @@ import { damageOf } from '../judge/damage';
 import { survivalClasses } from '../judge/data-classes';
 import { type SurvivalModel, survivalModels } from '../judge/model';
 import { marksOf } from './marks';
-import { type Effect, type Judge, judgingLevel, levelResult } from './matrix';
+import { type FailureJudge, judgingLevel, type LossEffect, levelResult } from './matrix';
 
 type Effects = FailureTable & { readonly replicas: number };
 
@@ -38,7 +38,7 @@ export function* judgingEffects(
 function* judgingClass(model: SurvivalModel): Generator<void, LevelResult<Unrendered<FailureEffect>>[]> {
   if (refusedRulePart(model) !== undefined) return [];
   yield* model.buildingSample();
-  const judge: Judge<Effect> = (failed, equivalentFailures) => {
+  const judge: FailureJudge<LossEffect> = (failed, equivalentFailures) => {
     const { shares, range, service, overloaded } = damageOf(model, failed, equivalentFailures);
     const after = afterLoss([model], failed, equivalentFailures);
     return {

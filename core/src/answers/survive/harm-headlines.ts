@@ -1,6 +1,13 @@
 /** Words the harm that a loss is certain to do. If only some cities, zones or racks are fatal, the headline names them. */
 
-import { type Arguments, type Message, message, type Template, tr, trAs } from '../../base/messages/message';
+import {
+  type Message,
+  type MessageArguments,
+  message,
+  type Template,
+  tr,
+  trAs,
+} from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
 import { printShare } from '../../base/units/print';
 import { distanceLabelsOf } from '../../input/cluster/distance-labels';
@@ -107,7 +114,7 @@ export function harmHeadlines(
   // A lens has no room for the base of a share, so it leaves the share out.
   const shortOf = ({ short }: Template) =>
     harm === 'partial' && wholes.length > 1 ? messages.someOffline : short;
-  const worded = (template: Template, short: Template | undefined, more?: Arguments) =>
+  const worded = (template: Template, short: Template | undefined, more?: MessageArguments) =>
     wholes.map((data) => message({ ...template, ...(short && { short }) }, { ...args, ...more, data }));
   if (!isNamed) return worded(general[harm], shortOf(general[harm]));
   const key = lossLevel.level.level;

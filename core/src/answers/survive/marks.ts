@@ -3,7 +3,7 @@
 import type { Description } from '../../model/description/describe';
 import { type AfterLoss, type Breach, type breachesOf, worstBreachFirst } from '../conditions/breaches';
 import { likelyOutcomeOf } from '../conditions/likely';
-import type { Effect } from './matrix';
+import type { LossEffect } from './matrix';
 
 const toResult = ({ what, status, cause, why }: Breach) => ({ what, status, cause, reason: why });
 
@@ -12,7 +12,7 @@ export function marksOf(
   described: Description,
   after: AfterLoss,
   findBreaches: typeof breachesOf,
-): Pick<Effect, 'breaches' | 'likely'> {
+): Pick<LossEffect, 'breaches' | 'likely'> {
   const likely = after.likely && likelyOutcomeOf(described, [after]);
   return {
     breaches: findBreaches(described, after).sort(worstBreachFirst).map(toResult),

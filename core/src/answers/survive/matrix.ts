@@ -29,18 +29,18 @@ export interface MatrixOptions {
 }
 
 /** The result for one failure, without its name and the number of equivalent failures. */
-export type Judgement = Omit<Unrendered<FailureResult>, 'count' | 'domains'>;
+export type LossJudgement = Omit<Unrendered<FailureResult>, 'count' | 'domains'>;
 
-/** A `Judgement` without the repair. */
-export type Effect = Omit<Unrendered<FailureEffect>, 'count' | 'domains'>;
+/** A `LossJudgement` without the repair. */
+export type LossEffect = Omit<Unrendered<FailureEffect>, 'count' | 'domains'>;
 
 /** Equivalent failures, judged together. */
-export interface JudgedClass<Result = Judgement> extends FailureClass {
+export interface JudgedClass<Result = LossJudgement> extends FailureClass {
   readonly judgement: Result;
 }
 
 /** Judges one failure. If Regions are sampled, the result is averaged over `equivalentFailures`. */
-export type Judge<Result = Judgement> = (
+export type FailureJudge<Result = LossJudgement> = (
   failed: readonly FailureDomain[],
   equivalentFailures: readonly (readonly FailureDomain[])[],
 ) => Result;
@@ -49,10 +49,10 @@ export type Judge<Result = Judgement> = (
  * Judges the loss of each domain of a level, and of each pair of domains. Returns the classes, worst first. Yields
  * every few ms.
  */
-export function* judgingLevel<Result extends Effect>(
+export function* judgingLevel<Result extends LossEffect>(
   { level, domains, ofPods }: FailureLevel,
   model: SurvivalModel,
-  judge: Judge<Result>,
+  judge: FailureJudge<Result>,
   {
     all: listsAll = false,
     pairsOnlyMachines,
@@ -88,9 +88,9 @@ function locatedClasses(
   return [...singles.all(), ...pairs.all()];
 }
 
-function* judgingClasses<Result extends Effect>(
+function* judgingClasses<Result extends LossEffect>(
   classes: readonly FailureClass[],
-  judge: Judge<Result>,
+  judge: FailureJudge<Result>,
 ): Generator<void, JudgedClass<Result>[]> {
   const results: JudgedClass<Result>[] = [];
   for (const failureClass of classes) {
@@ -139,7 +139,7 @@ function* countedClasses(
  * Returns the result for a level. It has one entry for each failure if the classes list their failures in `members`
  * (the option `all`), and otherwise one entry for each class.
  */
-export function levelResult<Result extends Effect>(
+export function levelResult<Result extends LossEffect>(
   { level, domains, ofPods }: FailureLevel,
   classes: readonly JudgedClass<Result>[],
 ): LevelResult<Named<Result>> {
@@ -158,7 +158,7 @@ export function levelResult<Result extends Effect>(
 
 type Named<Result> = Pick<FailureResult, 'count' | 'domains'> & Result;
 
-function resultOf<Result extends Effect>(
+function resultOf<Result extends LossEffect>(
   failed: readonly FailureDomain[],
   count: number,
   judgement: Result,
@@ -167,7 +167,7 @@ function resultOf<Result extends Effect>(
 }
 
 /** Sorts single domains before pairs, and then by the loss of data, of service and of capacity. */
-function worstFirst(one: JudgedClass<Effect>, other: JudgedClass<Effect>): number {
+function worstFirst(one: JudgedClass<LossEffect>, other: JudgedClass<LossEffect>): number {
   const [a, b] = [one.judgement, other.judgement];
   return (
     one.example.length - other.example.length ||
@@ -182,12 +182,12 @@ function worstFirst(one: JudgedClass<Effect>, other: JudgedClass<Effect>): numbe
   );
 }
 
-function guessedUse({ overloaded }: Effect): number {
+function guessedUse({ overloaded }: LossEffect): number {
   return overloaded.find(({ guess }) => guess)?.at ?? 0;
 }
 
 /** Ranks the state of the service: 2 if it stops, 1 if it is impaired or unknown, and 0 if it is fine. */
-function outageRank({ service }: Effect): number {
+function outageRank({ service }: LossEffect): number {
   return stopsService(service) ? 2 : service.ok ? 0 : 1;
 }
 
@@ -197,7 +197,7 @@ function outageRank({ service }: Effect): number {
  */
 export function* judgingSingleLosses(
   { described, levels, byRole, equivalence }: SurvivalModel,
-  judge: Judge,
+  judge: FailureJudge,
   regionCountKeyOf?: RegionCountKeyOf,
 ): Generator<void, Unrendered<LoneResult>[]> {
   const domains = allSingleDomains(levels, byRole, described.nodes);

@@ -1,6 +1,6 @@
 /** Lists what an answer assumes about the placement of the copies, one sentence each. */
 
-import { type Arguments, type Message, message, type Template, tr } from '../../base/messages/message';
+import { type Message, type MessageArguments, message, type Template, tr } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
 import { printShare } from '../../base/units/print';
 import { assumedFillOf } from '../../model/capacity/losses/assumed-fill';
@@ -56,7 +56,7 @@ export function placementAssumptions(model: SurvivalModel): Message[] {
   const { described, ruleParts, copysets, down, byRole, levels, unmatchedRules } = model;
   if (byRole.stores.length === 0) return [];
   const assumptions: Message[] = [];
-  const note = (template: Template, args?: Arguments) => assumptions.push(message(template, args));
+  const note = (template: Template, args?: MessageArguments) => assumptions.push(message(template, args));
   for (const rule of unmatchedRules) note(messages.unmatchedRule, { rule: ruleWords(rule) });
   const { regions } = described;
   const sample = model.regionSample();

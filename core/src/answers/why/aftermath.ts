@@ -7,15 +7,15 @@ import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';
 import { takesNoReplicas } from '../../model/disks/account/limits';
 import { highestSafeFill, smallerAmounts } from '../../simulator/pd/assumed-fill';
-import type { Layout } from '../../simulator/pd/layout/regions';
+import type { RegionLayout } from '../../simulator/pd/layout/regions';
 import { Refill } from '../../simulator/pd/refill';
 import { World } from '../../simulator/pd/world';
-import { type Census, censusOf, type RegionWithNeed, regionsWithNeeds } from '../diagnosis/census';
+import { censusOf, type RegionCensus, type RegionWithNeed, regionsWithNeeds } from '../diagnosis/census';
 import { blockedFor, type Circumstances } from '../diagnosis/region-need';
 
 export interface Aftermath {
   /** The number of Regions in each state. */
-  readonly census: Census;
+  readonly census: RegionCensus;
   /** The cluster after the repair. */
   readonly described: Description;
   /** The fraction of Regions that now have several copies on one machine, and did not before. */
@@ -30,7 +30,7 @@ export interface Aftermath {
  */
 export function aftermathOf(
   described: Description,
-  layout: Layout,
+  layout: RegionLayout,
   failed: ReadonlySet<number>,
   circumstances: Circumstances,
 ): Aftermath {
@@ -50,7 +50,7 @@ function lacksRoom({ census, described }: Aftermath): boolean {
 
 function repaired(
   described: Description,
-  layout: Layout,
+  layout: RegionLayout,
   failed: ReadonlySet<number>,
   circumstances: Circumstances,
 ): Aftermath {

@@ -14,7 +14,7 @@ import { withoutPeersOfUnknownRules } from '../../model/description/open-peers';
 import { withFigures } from '../../model/description/with-stores';
 import type { Service } from '../../model/results/service';
 import { rareRegion } from '../../simulator/pd/layout/rare-region';
-import type { Layout } from '../../simulator/pd/layout/regions';
+import type { RegionLayout } from '../../simulator/pd/layout/regions';
 import { hasMajority, isLost } from '../../simulator/pd/outage';
 import { defaultLayout } from '../../simulator/pd/refill';
 import { World } from '../../simulator/pd/world';
@@ -38,7 +38,7 @@ export class Hypothesis {
   readonly outage: OutageNow | undefined;
   /** PD's ids of the stores that fail or are already unreachable. */
   private readonly silent: ReadonlySet<number>;
-  private layoutCache: Layout | undefined;
+  private layoutCache: RegionLayout | undefined;
 
   constructor(
     /** The cluster as the files and dumps describe it. */
@@ -74,7 +74,7 @@ export class Hypothesis {
   }
 
   /** The same sampled Regions that the `survive` command uses, computed on first use. */
-  get layout(): Layout {
+  get layout(): RegionLayout {
     this.layoutCache ??= withRareOutage(
       this.today,
       toEnd(defaultLayout(this.today)),
@@ -143,7 +143,7 @@ function needsUsageFromLayout({ dumps, data }: Description): boolean {
 }
 
 /** Returns the cluster with each store's disk usage taken from the layout. */
-function withUsageFromLayout(described: Description, layout: Layout): Description {
+function withUsageFromLayout(described: Description, layout: RegionLayout): Description {
   const world = new World(described, layout);
   return withFigures(described, ({ store }, storeIndex) => {
     const { leaders, peers } = world.figuresOf(storeIndex);
@@ -159,7 +159,11 @@ function withUsageFromLayout(described: Description, layout: Layout): Descriptio
  * contains none of them. One sampled Region is then moved onto the stores in `failed` (PD's ids). It still represents
  * the same number of real Regions.
  */
-function withRareOutage(described: Description, layout: Layout, failed: ReadonlySet<number>): Layout {
+function withRareOutage(
+  described: Description,
+  layout: RegionLayout,
+  failed: ReadonlySet<number>,
+): RegionLayout {
   const silent = described.stores.filter(({ node, store }) => node.role === 'tikv' && failed.has(store.id));
   if (silent.length < 2) return layout;
   const stores = silent.map(({ store }) => store);

@@ -230,7 +230,7 @@ const monitoringRoles: readonly string[] = ['monitoring', 'grafana', 'alertmanag
 const maxNamedNodes = 12;
 
 /** The nodes of one role that are in the same state. */
-export interface NodeGroup {
+export interface NodesInState {
   readonly result: Unrendered<NodeStateResult>;
   /** Wordings of the headline, longest first. */
   readonly headlines: readonly Message[];
@@ -242,7 +242,7 @@ export interface NodeGroup {
 type Entry = NodeNotUp & { readonly what: NodeStateName };
 
 /** Returns the nodes that the input shows as not Up, the worst first. With `only`, it returns that node alone. */
-export function nodesNotUp(described: Description, only?: string): NodeGroup[] {
+export function nodesNotUp(described: Description, only?: string): NodesInState[] {
   const entries = entriesOf(described).filter(({ address }) => only === undefined || address === only);
   const groups = groupBy(entries, ({ what, role, state }) => `${what} ${role} ${state}`);
   const volumes = volumeKindsByPod(described.source.cluster);

@@ -7,7 +7,7 @@ import { headlineOf } from '../../model/results/outcome';
 import { trouble, withCheck } from '../../model/results/verdict';
 import type { NodeStateName, WhyResult } from '../../model/results/why-result';
 import { withoutRepeatedSetup } from '../diagnosis/advice/next-steps';
-import type { NodeGroup } from './node-states';
+import type { NodesInState } from './node-states';
 
 type Answer = Unrendered<WhyResult>;
 
@@ -21,12 +21,12 @@ const mildStates: readonly NodeStateName[] = [
 ];
 
 /** Returns true if one of the states keeps the answer from a ✓. */
-export function needsAttention(groups: readonly NodeGroup[]): boolean {
+export function needsAttention(groups: readonly NodesInState[]): boolean {
   return groups.some(({ result }) => result.what !== 'tombstone-record');
 }
 
 /** Returns the answer with these nodes. They lead, unless Regions are stuck or a symptom says more about a repair. */
-export function withNodesNotUp(answer: Answer, groups: readonly NodeGroup[]): Answer {
+export function withNodesNotUp(answer: Answer, groups: readonly NodesInState[]): Answer {
   const [worst] = groups;
   if (worst === undefined) return answer;
   const { what, text } = worst.result;
@@ -34,7 +34,7 @@ export function withNodesNotUp(answer: Answer, groups: readonly NodeGroup[]): An
   const repaired = (answer.symptoms ?? []).flatMap((symptom) =>
     symptom.what === 'not-repaired' || symptom.what === 'not-leaving' ? symptom.subject : [],
   );
-  const hasSymptom = ({ result }: NodeGroup) =>
+  const hasSymptom = ({ result }: NodesInState) =>
     result.nodes.every(({ address }) => repaired.includes(address));
   const yields = mildStates.includes(what) || hasSymptom(worst) || Boolean(answer.overall?.regions.stuck);
   const outcome = needsAttention(groups)
@@ -74,7 +74,7 @@ const commandsOf = ({ commands }: Unrendered<NextStep>) =>
   commands.map((line) => render(line, 'en')).join('\n');
 
 /** Returns true if the steps deal with these nodes already. */
-function isAdvised({ result }: NodeGroup, steps: Answer['next']): boolean {
+function isAdvised({ result }: NodesInState, steps: Answer['next']): boolean {
   const advised = new Set(steps.flatMap(({ nodes = [] }) => nodes));
   return result.what !== 'leaving-empty' && result.nodes.every(({ address }) => advised.has(address));
 }

@@ -10,9 +10,9 @@ import type { Region } from '../../engines/placement/model/region';
 import type { RegionIndex } from '../../engines/placement/schedulers/region-index';
 import { downTimeMs } from '../../engines/placement/store/state';
 import { isCountedEmpty } from '../../model/description/absent-nodes';
-import { type Census, censusOf, regionsWithNeeds } from '../diagnosis/census';
+import { censusOf, type RegionCensus, regionsWithNeeds } from '../diagnosis/census';
 import { Explainer } from '../diagnosis/explainer';
-import { type OverallAnswer, type RegionSource, whyOverall } from '../diagnosis/overall';
+import { type OverallAnswer, type RegionOrigin, whyOverall } from '../diagnosis/overall';
 import { type Aftermath, aftermathOf } from './aftermath';
 import type { Hypothesis } from './hypothesis';
 import { verdictAfter } from './verdict';
@@ -21,7 +21,7 @@ export function answerOverall(
   hypothesis: Hypothesis,
   explainer: Explainer,
   index: RegionIndex | undefined,
-): OverallAnswer & { readonly census: Census } {
+): OverallAnswer & { readonly census: RegionCensus } {
   const { domains, circumstances } = hypothesis;
   const origin = originOf(hypothesis);
   const afterRepair = aftermathIfRepaired(hypothesis);
@@ -48,7 +48,7 @@ export function answerOverall(
 }
 
 /** Returns the origin of the Regions. For a failure, a partial dump is not representative, so Regions are generated. */
-function originOf({ today: { regions }, domains }: Hypothesis): RegionSource {
+function originOf({ today: { regions }, domains }: Hypothesis): RegionOrigin {
   if (regions?.isWhole === true) return 'whole';
   return regions === undefined || domains.length > 0 ? 'made' : 'listed';
 }
@@ -68,7 +68,11 @@ function aftermathIfRepaired(hypothesis: Hypothesis): Aftermath | undefined {
   );
 }
 
-function censusNow(hypothesis: Hypothesis, origin: RegionSource, index: RegionIndex | undefined): Census {
+function censusNow(
+  hypothesis: Hypothesis,
+  origin: RegionOrigin,
+  index: RegionIndex | undefined,
+): RegionCensus {
   const { described, circumstances } = hypothesis;
   const weight = origin === 'made' ? hypothesis.layout.weight : 1;
   // The index already has the dump's Regions, which are slow to read again.
@@ -82,9 +86,9 @@ function censusNow(hypothesis: Hypothesis, origin: RegionSource, index: RegionIn
  */
 function withOutageShare(
   { outage, failedStoreIds }: Hypothesis,
-  origin: RegionSource,
-  census: Census,
-): Census {
+  origin: RegionOrigin,
+  census: RegionCensus,
+): RegionCensus {
   const { counts, stuck } = census;
   // `stuck` groups the Regions by the reason why PD cannot repair them (`want.reason`).
   const leaderless = stuck.find(({ want }) => want.reason === 'no-leader');
@@ -108,7 +112,7 @@ function withOutageShare(
 }
 
 /** Yields the Regions as they are after the failure, before PD has repaired any. */
-function* regionsNow(hypothesis: Hypothesis, origin: RegionSource): Generator<Region, void, undefined> {
+function* regionsNow(hypothesis: Hypothesis, origin: RegionOrigin): Generator<Region, void, undefined> {
   const { today: described, failedStoreIds } = hypothesis;
   if (origin !== 'made') {
     for (const region of described.regions?.all() ?? []) yield hypothesis.regionAfterFailure(region);
@@ -140,7 +144,10 @@ function sampledRegions({ today: described, layout: { regions } }: Hypothesis): 
  * Returns the census with the dump's Region ids in its examples. The sample takes evenly spaced Regions of the dump, so
  * the id of a sampled Region gives its position in the dump. A Region that is not from the dump gets the id 0.
  */
-function withDumpedExampleIds({ today: { regions }, layout }: Hypothesis, census: Census): Census {
+function withDumpedExampleIds(
+  { today: { regions }, layout }: Hypothesis,
+  census: RegionCensus,
+): RegionCensus {
   const idOf = ({ id, startKey }: Region): number => {
     if (regions === undefined || !layout.isDumped) return 0;
     const dumpedRegion = regions.at(Math.floor(((id - 0.5) * regions.count) / layout.regions.length));

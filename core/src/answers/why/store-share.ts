@@ -7,7 +7,7 @@ import type { Unrendered } from '../../base/messages/rendered';
 import type { Store } from '../../engines/placement/model/store';
 import type { StoreShare, StoreWhy } from '../../model/results/why-result';
 import type { Hypothesis } from './hypothesis';
-import { type Cause, proofOf } from './symptoms/cause';
+import { proofOf, type SymptomCause } from './symptoms/cause';
 import { largeDisk } from './symptoms/causes/disks';
 import { ruleExcludes, stillFilling, unevenZones } from './symptoms/causes/regions';
 import { storeWeight } from './symptoms/causes/scheduling';
@@ -47,7 +47,7 @@ export function storeShareOf(
   };
   const { copies, even } = shares;
   // Returns the first cause of a share that differs from the even one.
-  const causeOf = (share: number, ifLess: readonly Cause[], ifMore: readonly Cause[]) => {
+  const causeOf = (share: number, ifLess: readonly SymptomCause[], ifMore: readonly SymptomCause[]) => {
     const [has, causes] = share < even ? (['less', ifLess] as const) : (['more', ifMore] as const);
     const proofs = differs(share, even)
       ? causes.map((cause) => proofOf(cause, evidence, { store, has }))

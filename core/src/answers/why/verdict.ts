@@ -13,7 +13,7 @@ import { partName } from '../../model/results/names';
 import type { BlockedBy, RegionCounts } from '../../model/results/why-result';
 import { sameMachineMessage } from '../../simulator/pd/same-machine';
 import { failoverWords, repairWords } from '../diagnosis/messages/repair';
-import { causeTopic, type Diagnosis, type Point, point } from '../diagnosis/points';
+import { causeTopic, type Diagnosis, type DiagnosisPoint, point } from '../diagnosis/points';
 import { backlogOf, s3OutageMessages } from '../judge/without-bucket';
 import { perhapsFailed, unknownLocation } from '../survive/unknown-location';
 import type { Hypothesis } from './hypothesis';
@@ -31,7 +31,7 @@ const messages = {
 };
 
 /** The state of the Regions after a failure and its repair. */
-export interface RepairOutcome {
+export interface RegionsAfterRepair {
   /** The numbers of Regions that PD has repaired (`helped`) and cannot repair (`stuck`). */
   readonly counts: Omit<RegionCounts, 'source'>;
   readonly blockedBy: readonly Unrendered<BlockedBy>[];
@@ -42,10 +42,10 @@ export interface RepairOutcome {
 }
 
 /** Returns the verdict after a failure. It reports lost quorums first, and then the repair. */
-export function verdictAfter(hypothesis: Hypothesis, outcome: RepairOutcome): Diagnosis {
+export function verdictAfter(hypothesis: Hypothesis, outcome: RegionsAfterRepair): Diagnosis {
   const { counts, blockedBy } = outcome;
   const share = (regions: number) => printShare(regions / Math.max(1, counts.count));
-  const pointsFor = (isLeaderless: boolean): Point[] =>
+  const pointsFor = (isLeaderless: boolean): DiagnosisPoint[] =>
     blockedBy
       .filter(({ reason }) => (reason === 'no-leader') === isLeaderless)
       .flatMap(({ regions, sentence, reason }, at) => [
@@ -96,9 +96,9 @@ export function withPdMajorityChecked(
 /** Returns the sentences on what PD has repaired, and the caveats. */
 function repairPoints(
   { today: described, domains, failedStoreIds }: Hypothesis,
-  { counts, together, roomUpTo }: RepairOutcome,
+  { counts, together, roomUpTo }: RegionsAfterRepair,
   areCopiesMissing: boolean,
-): Point[] {
+): DiagnosisPoint[] {
   const stores = new Set(domains.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'tikv')));
   const failover = areCopiesMissing && storeFailoverOf(described, domains, stores.size);
   const failedDomainNames = listOf(

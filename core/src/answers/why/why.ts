@@ -21,7 +21,7 @@ import type { WhyResult } from '../../model/results/why-result';
 import { withoutRepeatedSetup } from '../diagnosis/advice/next-steps';
 import { obstaclesOfBlockedRegion, obstaclesOfWhyObstacle } from '../diagnosis/advice/obstacle';
 import { nextStepsFrom, type ReachedState } from '../diagnosis/advice/reached';
-import { type Census, censusOf } from '../diagnosis/census';
+import { censusOf, type RegionCensus } from '../diagnosis/census';
 import { Explainer } from '../diagnosis/explainer';
 import { findRegion, findStore } from '../diagnosis/find-store-or-region';
 import { schedulingObstacles } from '../diagnosis/obstacles';
@@ -215,7 +215,7 @@ class Question {
    * Converts a census, which counts the Regions by state, into fractions and obstacles. `stuck` has the Regions that PD
    * cannot repair, grouped by `need.reason`. `lost` counts the Regions without any voter left.
    */
-  private adviceFactsOf({ counts, stuck, lost }: Census): AdviceFacts {
+  private adviceFactsOf({ counts, stuck, lost }: RegionCensus): AdviceFacts {
     const count = Math.max(1, counts.count);
     const unreported = stuck.find(({ want }) => want.reason === 'not-reported');
     const leaderlessCount = stuck.reduce(

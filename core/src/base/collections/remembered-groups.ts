@@ -1,11 +1,11 @@
 import { rememberedEach } from './remembered';
 
-export type Group<Item> = readonly [Item, ...Item[]];
+export type NonEmptyGroup<Item> = readonly [Item, ...Item[]];
 
 /** The groups of a list. `get` returns the group with a key. */
 export interface Groups<Item> {
-  readonly all: readonly Group<Item>[];
-  readonly get: (key: string) => Group<Item> | undefined;
+  readonly all: readonly NonEmptyGroup<Item>[];
+  readonly get: (key: string) => NonEmptyGroup<Item> | undefined;
 }
 
 /**
@@ -38,7 +38,7 @@ export function rememberedGroups<Item extends object>(
 /** A list, its groups, and the indexes that are needed to update the groups. */
 interface Grouping<Item> {
   readonly items: readonly Item[];
-  readonly groups: readonly Group<Item>[];
+  readonly groups: readonly NonEmptyGroup<Item>[];
   /** The index in `groups` of each key's group. */
   readonly byKey: ReadonlyMap<string, number>;
   /** For each of `items`, the index of its group and its index within that group. Undefined for an item without a key. */

@@ -1,7 +1,7 @@
 /** Defines findings, which are the problems that Regionwise reports in a file, and their fixes. */
 
 import type { Message } from '../messages/message';
-import { type Arguments, message, type Template, tr } from '../messages/message';
+import { type MessageArguments, message, type Template, tr } from '../messages/message';
 import type { Edit, Place } from '../text/tree/node';
 
 /** The severity of a finding. `rules/rule.ts` defines what each value means. */
@@ -69,7 +69,7 @@ export interface Finding {
 
 /** The optional parts of a finding. `args` are the arguments of its message. */
 export interface Details extends Partial<Pick<Finding, 'related' | 'fixes' | 'upstreamPath' | 'topic'>> {
-  readonly args?: Arguments;
+  readonly args?: MessageArguments;
 }
 
 /** Returns a finding. The code that reads files uses this function; rules return violations instead. */

@@ -1,4 +1,4 @@
-import { type Arguments, localized, type Message, render } from '../messages/message';
+import { localized, type Message, type MessageArguments, render } from '../messages/message';
 import type { Finding } from './finding';
 
 /**
@@ -19,7 +19,7 @@ export function unhashed(argument: Message): Message {
 }
 
 /** Returns the arguments as `name=value` pairs, sorted by name. A nested message contributes only its own arguments. */
-function serializeArguments(args: Arguments): string {
+function serializeArguments(args: MessageArguments): string {
   return Object.keys(args)
     .sort()
     .map((name) => {

@@ -103,18 +103,18 @@ export function isEnglish(language: Language): boolean {
 }
 
 /** The values for a template's holes. A nested message is rendered in the reader's language. */
-export type Arguments = { readonly [hole: string]: string | number | Message };
+export type MessageArguments = { readonly [hole: string]: string | number | Message };
 
 /** A template with its arguments, to be rendered later in the reader's language. */
 export interface Message {
   readonly template: Template;
-  readonly args: Arguments;
+  readonly args: MessageArguments;
 }
 
 /** A message, or a text that is the same in every language, such as a name. */
 export type Wording = Message | string;
 
-export function message(template: Template, args: Arguments = {}): Message {
+export function message(template: Template, args: MessageArguments = {}): Message {
   return { template, args };
 }
 
@@ -159,7 +159,7 @@ export function withTerms(text: string, language: Language): string {
 }
 
 /** A function that fills a template in a fixed language. */
-export type Format = (template: Template, args?: Arguments) => string;
+export type Format = (template: Template, args?: MessageArguments) => string;
 
 export function formatIn(language: Language): Format {
   return (template, args = {}) => render({ template, args }, language);
@@ -193,6 +193,6 @@ export function withoutRepeats(wordings: readonly Wording[]): Wording[] {
 }
 
 /** Returns a template with its arguments filled in, for code that takes a template and not a message. */
-export function filled(template: Template, args: Arguments): Template {
+export function filled(template: Template, args: MessageArguments): Template {
   return composed((language) => render({ template, args }, language));
 }

@@ -9,7 +9,7 @@ import { absolute } from '../text/tree/place';
 import { type Secret, secretsIn, spansAsWritten } from './in-tree';
 import { secretsInBrokenToml } from './patterns/in-broken-toml';
 import { secretsInComments, secretsInText } from './patterns/in-text';
-import { maskText, replaceSpans, type Span } from './patterns/span';
+import { maskText, replaceSpans, type SecretSpan } from './patterns/span';
 
 /** Returns the secrets in the values of all documents of a file. */
 export const secretsOf = remembered(({ documents }: ParsedFile): readonly Secret[] =>
@@ -33,7 +33,7 @@ export function coveredText(path: string, text: string): string {
  * Returns the secrets in comments, which the parsed values do not include. After a syntax error, the parser may have
  * skipped other text as well, so the whole text is searched.
  */
-function secretsOutsideTree({ path, text, problems, documents }: ParsedFile): Span[] {
+function secretsOutsideTree({ path, text, problems, documents }: ParsedFile): SecretSpan[] {
   // The errors of TOML are not among the file's `problems`.
   if (isToml(path) && parseToml(scalarOfFile({ path, text })).problems.length > 0)
     return secretsInBrokenToml(text);
@@ -44,7 +44,7 @@ function secretsOutsideTree({ path, text, problems, documents }: ParsedFile): Sp
  * Returns the full span of an unquoted password if YAML parses only a part of it as the value. YAML takes the start of
  * `!a b` for a tag, and the end of `a #b` for a comment. Returns no span for any other secret.
  */
-function spansOfMisparsedSecret({ scalar, pair }: Secret, text: string): Span[] {
+function spansOfMisparsedSecret({ scalar, pair }: Secret, text: string): SecretSpan[] {
   if (scalar.style !== 'plain' || pair?.value !== scalar) return [];
   const { from, to } = absolute(scalar);
   const tag = scalar.tag?.startsWith('!') ? scalar.tag : '';

@@ -15,13 +15,13 @@ import { asMap, asScalar, isMerge, resolve, textAt } from '../text/tree/walk';
 import { secretsInBrokenToml } from './patterns/in-broken-toml';
 import { secretsInComments, secretsInText } from './patterns/in-text';
 import { describesSecret, isPublicValue, isSecretName } from './patterns/names';
-import { maskText, mergeSpans, replaceSpans, type Span } from './patterns/span';
+import { maskText, mergeSpans, replaceSpans, type SecretSpan } from './patterns/span';
 
 /** A scalar that is a secret or contains secrets. */
 export interface Secret {
   readonly scalar: ScalarNode;
   /** The ranges of the secrets in the scalar's decoded text. If a span has `isExact`, a fix can put a variable there. */
-  readonly spans: readonly Span[];
+  readonly spans: readonly SecretSpan[];
   /** The keys that lead to the scalar. For a list item, the path has the item's `name`, or else its index. */
   readonly path: readonly string[];
   /** The innermost pair that contains the scalar. */
@@ -61,7 +61,7 @@ export function coveredValue(key: string, value: string): string {
 const moreThanAWord = /[\s=@："]|:\D/;
 
 /** Returns the secrets in one value: the whole value if `name` is a secret name, otherwise any embedded secrets. */
-function secretsInValue(text: string, name = ''): readonly Span[] {
+function secretsInValue(text: string, name = ''): readonly SecretSpan[] {
   if (isSecretName(name)) return isPublicValue(text) ? noSecrets : [wholeSpan(text)];
   if (!moreThanAWord.test(text)) return noSecrets;
   const [flagPrefix = '', flag = ''] = /^--?([\w.-]+)=/.exec(text) ?? [];
@@ -75,11 +75,11 @@ function secretsInValue(text: string, name = ''): readonly Span[] {
   return patternSpans.length > 0 || mayHaveMore ? secretsInEmbeddedFile(text, name, patternSpans) : noSecrets;
 }
 
-export function wholeSpan(text: string): Span {
+export function wholeSpan(text: string): SecretSpan {
   return { from: 0, to: text.length, path: [], isExact: true };
 }
 
-function secretOfScalar(scalar: ScalarNode, spans: readonly Span[]): readonly Secret[] {
+function secretOfScalar(scalar: ScalarNode, spans: readonly SecretSpan[]): readonly Secret[] {
   return spans.length === 0 ? noSecrets : [{ scalar, spans, path: [] }];
 }
 
@@ -202,7 +202,11 @@ function effectiveKeyName({ key: { text } }: Pair, map: MapNode, mapName: string
  * Returns the secrets of a text that may be TOML, JSON or YAML. `patternSpans` are the secrets that patterns found in
  * the raw text. They are used only if the text does not parse.
  */
-function secretsInEmbeddedFile(text: string, name: string, patternSpans: readonly Span[]): readonly Span[] {
+function secretsInEmbeddedFile(
+  text: string,
+  name: string,
+  patternSpans: readonly SecretSpan[],
+): readonly SecretSpan[] {
   // Try TOML if a line looks like `key =`, or if a manifest has TOML under this name. Otherwise try YAML, which
   // includes JSON, if the text starts with a bracket or has several lines.
   const toml =
@@ -232,7 +236,7 @@ function secretsInEmbeddedFile(text: string, name: string, patternSpans: readonl
  * Converts the spans of a secret from offsets in the decoded scalar to offsets in the source text. Quotes around a
  * whole secret are excluded.
  */
-export function spansAsWritten({ scalar, spans, path }: Secret, isToml = false): Span[] {
+export function spansAsWritten({ scalar, spans, path }: Secret, isToml = false): SecretSpan[] {
   const source = sourceOf(scalar);
   const { from, to } = absolute(scalar);
   const isQuoted = scalar.style === 'single' || scalar.style === 'double';

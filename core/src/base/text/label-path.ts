@@ -1,7 +1,7 @@
 /** Reads the path of a failure domain, such as `zone=z1/host=h2`. */
 
 /** One `kind=value` segment of a path. */
-export interface Step {
+export interface PathSegment {
   readonly kind: string;
   readonly value: string;
 }
@@ -11,9 +11,9 @@ export interface Step {
  * a segment without `=` is ambiguous. It is joined to the next key if the result is a known kind, and otherwise to the
  * previous value.
  */
-export function splitPath(path: string, kinds: readonly string[]): Step[] {
+export function splitPath(path: string, kinds: readonly string[]): PathSegment[] {
   const knownKinds = new Set(kinds.map((kind) => kind.toLowerCase()));
-  const steps: Step[] = [];
+  const steps: PathSegment[] = [];
   let pending = '';
   for (const segment of path.split('/')) {
     const text = pending === '' ? segment : `${pending}/${segment}`;

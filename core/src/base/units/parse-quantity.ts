@@ -2,7 +2,7 @@
 import { type Dimension, type DimensionName, dimensions, multipliers, sameExponents } from './dimension';
 import { scaleExactly } from './exact';
 import { exactly, type Quantity } from './quantity';
-import { type FigureContext, numberAndUnit, standardSpelling } from './spelling';
+import { numberAndUnit, type QuantityContext, standardSpelling } from './spelling';
 import { hintsOf, suggest } from './suggest';
 import { parseUnit, type Unit } from './unit';
 
@@ -29,7 +29,7 @@ export interface QuantityProblem {
 }
 
 /** A figure that could be read. */
-export interface Figure<D extends DimensionName = DimensionName> {
+export interface ParsedFigure<D extends DimensionName = DimensionName> {
   readonly value: Quantity<D>;
   /** The figure in its standard spelling, such as `3 TB` for `3T`. */
   readonly spelling: string;
@@ -38,7 +38,7 @@ export interface Figure<D extends DimensionName = DimensionName> {
 }
 
 export type ParsedQuantity<D extends DimensionName> =
-  ({ readonly ok: true } & Figure<D>) | { readonly ok: false; readonly problem: QuantityProblem };
+  ({ readonly ok: true } & ParsedFigure<D>) | { readonly ok: false; readonly problem: QuantityProblem };
 
 // The patterns of a compound duration such as `1h30m`. Its numbers cannot have exponents, because `1e1e1…` would
 // cause exponential backtracking.
@@ -54,7 +54,7 @@ const compoundDuration = new RegExp(`^(?:${partNumber}\\s*[a-zµμ]+\\s*){2,}$`,
 export function parseQuantity<D extends DimensionName>(
   text: string,
   dimension: D,
-  context?: FigureContext,
+  context?: QuantityContext,
 ): ParsedQuantity<D> {
   const spelling = standardSpelling(text, dimension, context);
   const value = tryParse(spelling, dimension);
@@ -72,7 +72,7 @@ export function parseQuantity<D extends DimensionName>(
 }
 
 /** Returns both meanings of a price in ¥, and of a count, a size or a large price whose point may separate thousands. */
-function readingsOf(text: string, spelling: string, dimension: DimensionName): Figure['readings'] {
+function readingsOf(text: string, spelling: string, dimension: DimensionName): ParsedFigure['readings'] {
   if (/[¥￥]/.test(text)) return [spelling, spelling.replace('CNY', 'JPY')];
   const { allowsMultiplier }: Dimension = dimensions[dimension];
   // A measured size often has three decimals, as in `1.234 GB`. But nobody ends decimals with a zero, as in `8.000 GB`.

@@ -12,7 +12,7 @@ import { units } from './unit';
  * - `link`: as `network`, but `100M` may be bits or bytes. A time without a unit probably lacks `ms`.
  * - `calendar`: `m` is a month. Elsewhere it is a minute.
  */
-export type FigureContext = 'memory' | 'network' | 'link' | 'calendar';
+export type QuantityContext = 'memory' | 'network' | 'link' | 'calendar';
 
 /** Matches a number and the text after it. */
 export const numberAndUnit = new RegExp(`^(${numberPattern.source})\\s*(.*)$`, 's');
@@ -84,7 +84,7 @@ const onceWord = / (?:once|one[- ](?:time|off))$| ?一次性 ?/i;
 const maxLength = 100;
 
 /** Returns a figure in its standard spelling. A part that is unknown or has several meanings stays as it was typed. */
-export function standardSpelling(typed: string, dimension: DimensionName, context?: FigureContext): string {
+export function standardSpelling(typed: string, dimension: DimensionName, context?: QuantityContext): string {
   if (typed.length > maxLength) return typed.trim();
   const plain = dimension === 'oneTimePrice' ? halfWidth(typed).replace(onceWord, '') : halfWidth(typed);
   const figure = dimension === 'byteRate' && isOfNetwork(context) ? speedInFigures(plain) : plain;
@@ -114,7 +114,7 @@ function halfWidth(text: string): string {
     .trim();
 }
 
-function standardUnit(unit: string, dimension: DimensionName, context: FigureContext | undefined): string {
+function standardUnit(unit: string, dimension: DimensionName, context: QuantityContext | undefined): string {
   if (dimension === 'rate' && /^(?:qps|iops)$/i.test(unit)) return '';
   const bitRate =
     dimension === 'byteRate' ? bitRateUnit(unit, isOfNetwork(context) ? context : undefined) : undefined;
@@ -136,11 +136,11 @@ function standardUnit(unit: string, dimension: DimensionName, context: FigureCon
     : standard.replace(/^[a-z]{3}\b/i, (currency) => currency.toUpperCase());
 }
 
-export function isOfNetwork(context: FigureContext | undefined): context is 'network' | 'link' {
+export function isOfNetwork(context: QuantityContext | undefined): context is 'network' | 'link' {
   return context === 'network' || context === 'link';
 }
 
-function standardWord(word: string, context: FigureContext | undefined): string {
+function standardWord(word: string, context: QuantityContext | undefined): string {
   const lowerCase = word.toLowerCase();
   if (lowerCase === 'm' && context === 'calendar') return 'month';
   if (units.has(word)) return word;
@@ -148,7 +148,7 @@ function standardWord(word: string, context: FigureContext | undefined): string 
 }
 
 /** Completes a unit such as `T`, `Gi` or `gb`. Returns undefined if the word is no size, or may mean bits. */
-function sizeUnit(word: string, context: FigureContext | undefined): string | undefined {
+function sizeUnit(word: string, context: QuantityContext | undefined): string | undefined {
   const [, letter, binary, byte] = /^([kmgtp])(i)?(b)?$/i.exec(word) ?? [];
   if (units.get(word)?.family !== undefined) return word;
   if (letter === undefined || /^[A-Z]b$/.test(word) || (isOfNetwork(context) && !binary)) return undefined;

@@ -2,12 +2,12 @@
 import { nearestWords } from '../collections/nearest-words';
 import { bitsOrBytes } from './bit-rates';
 import { type Dimension, type DimensionName, dimensions } from './dimension';
-import { type FigureContext, isOfNetwork, numberAndUnit } from './spelling';
+import { isOfNetwork, numberAndUnit, type QuantityContext } from './spelling';
 
 /** Returns the example and the units to show for a figure. Those of a network are in bits and in milliseconds. */
 export function hintsOf(
   dimension: DimensionName,
-  context?: FigureContext,
+  context?: QuantityContext,
 ): Pick<Dimension, 'example' | 'units'> {
   if (!isOfNetwork(context)) return dimensions[dimension];
   if (dimension === 'duration') return { example: '30 ms', units: ['ms', 'us'] };
@@ -23,7 +23,7 @@ export function hintsOf(
 export function suggest(
   text: string,
   dimension: DimensionName,
-  context: FigureContext | undefined,
+  context: QuantityContext | undefined,
   validSpelling: (text: string) => string | undefined,
 ): string[] {
   const [, number, unit = ''] = numberAndUnit.exec(text) ?? [];
@@ -58,7 +58,7 @@ const currencyBySign: Readonly<Record<string, string>> = {
 function likelyUnits(
   unit: string,
   dimension: DimensionName,
-  context: FigureContext | undefined,
+  context: QuantityContext | undefined,
 ): readonly string[] {
   const knownUnits = hintsOf(dimension, context).units;
   if (isOfNetwork(context)) {

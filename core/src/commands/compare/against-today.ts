@@ -59,7 +59,7 @@ interface Side {
 /** `name` can follow "with". `isEdited` is true if the user's edits have made the option. */
 type Named = Side & { readonly name: Wording; readonly isEdited: boolean };
 
-export interface Findings {
+export interface NewFindings {
   readonly found: readonly Weighed[];
   readonly notes: readonly Note[];
   /** A sentence that says how the difference comes about, if the numbers of nodes do not. */
@@ -75,7 +75,7 @@ export type AgainstToday = Pick<
 export const likeToday: AgainstToday = { added: 0, removed: 0 };
 
 /** Returns the fields that depend on both clusters, with the notes that a reader of the table needs. */
-export function againstToday(today: Side, option: Named): AgainstToday & Findings {
+export function againstToday(today: Side, option: Named): AgainstToday & NewFindings {
   const before = describeCluster(today.opened.cluster, today.opened.plan);
   const after = describeCluster(option.opened.cluster, option.opened.plan);
   const revealed = revealedWaits(before, after);

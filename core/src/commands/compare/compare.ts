@@ -28,14 +28,14 @@ import type { AnswerOptions } from '../answer';
 import { changingTo } from '../change';
 import { isDump, openProposal, openToday } from '../open-proposal';
 import type { ProspectOptions } from '../what-if/prospects';
-import { type AgainstToday, againstToday, type Findings, likeToday } from './against-today';
+import { type AgainstToday, againstToday, likeToday, type NewFindings } from './against-today';
 import { changeRiskOf } from './change-risk';
 import { gainsAndDrawbacks } from './differences';
 import { compareVerdict } from './headline';
 import { goalSentence, hasOtherGoal, onlyDemandsOf, underBothGoals, withGoalOf } from './one-goal';
-import { type Depth, figuresOf, type OptionFigures, unreadFigures } from './option';
+import { type ComparisonDepth, figuresOf, type OptionFigures, unreadFigures } from './option';
 import { optionRemarks } from './remarks';
-import { editedVersion, otherVersion, type Version, withEdits } from './versions';
+import { type ComparedVersion, editedVersion, otherVersion, withEdits } from './versions';
 
 export interface CompareCommandOptions extends AnswerOptions<CompareResult>, ProspectOptions {
   /** The names of today's cluster and of the other options. The default is the path of each topology. */
@@ -51,7 +51,7 @@ export interface Comparison {
   readonly result: CompareResult;
   readonly today: Result<OpenedCluster>;
   /** The options after today's. */
-  readonly versions: readonly Version[];
+  readonly versions: readonly ComparedVersion[];
   /** For each version: the notes on what limits its comparison with today. */
   readonly limits: readonly (readonly Note[])[];
 }
@@ -150,12 +150,13 @@ const comparedConditions = ['nodes', 'waits'] as const;
 export function* comparingVersions(
   name: string,
   today: Result<OpenedCluster>,
-  versions: readonly Version[],
+  versions: readonly ComparedVersion[],
   options: ProspectOptions,
-  depth: Depth | 'change',
+  depth: ComparisonDepth | 'change',
 ): Steps<Comparison> {
   const { language } = options;
-  const demandsOf = ({ proposal }: Version) => (proposal.ok ? onlyDemandsOf(proposal.result) : undefined);
+  const demandsOf = ({ proposal }: ComparedVersion) =>
+    proposal.ok ? onlyDemandsOf(proposal.result) : undefined;
   // An option that changes only the demands is there to show their effect, so it neither sets the goal nor takes it.
   const goalSetter = versions.findLast(
     (one) =>
@@ -192,7 +193,7 @@ export function* comparingVersions(
       found,
       explanation,
       ...besideToday
-    }: AgainstToday & Findings = today.ok && opened.ok && differsOnlyIn !== 'objectives'
+    }: AgainstToday & NewFindings = today.ok && opened.ok && differsOnlyIn !== 'objectives'
       ? againstToday(
           { opened: today.result, figures: yield* figures(judged(today, opened)) },
           { name: named, isEdited: edits !== undefined, opened: opened.result, figures: own },

@@ -28,7 +28,7 @@ import {
   verdictWith,
 } from '../../model/results/proposal/option-trouble';
 import type { Remark } from '../../model/results/statements/remark';
-import { type News, newsOf, type Phrase } from './news';
+import { type News, type NewsPhrase, newsOf } from './news';
 
 const messages = {
   pending: tr('Working out the answers…'),
@@ -83,7 +83,7 @@ export function compareVerdict(
   const news = newsIn(today, last);
   // A long path gives way to a few words.
   const own: Name[] = [nameOf(last), ...(last.edits ? [] : [names.last])];
-  const worded = (name: Name, ...named: Phrase[]) => headlineWith(name, last.name, named);
+  const worded = (name: Name, ...named: NewsPhrase[]) => headlineWith(name, last.name, named);
   const plain = { ...news.lead, isNovel: false };
   const [first = names.it] = own;
   const pairs = pairIn(news).map((pair) => worded(first, ...pair));
@@ -127,11 +127,11 @@ function newsIn(today: ComparedOption, option: ComparedOption): News {
 }
 
 /** Returns the gain with its price, if the headline should name both. A cost beside a bad mark would be read as its cause. */
-function pairIn({ status, lead, gain, price }: News): (readonly Phrase[])[] {
+function pairIn({ status, lead, gain, price }: News): (readonly NewsPhrase[])[] {
   return lead === gain && price && (status === 'ok' || !price.isCost) ? [[lead, price]] : [];
 }
 
-function headlineWith([start, inside]: Name, name: string, [lead, price]: readonly Phrase[]): Message {
+function headlineWith([start, inside]: Name, name: string, [lead, price]: readonly NewsPhrase[]): Message {
   const difference = lead?.text ?? '';
   if (price)
     return message(messages.both, {
@@ -207,8 +207,8 @@ function reasonsOf(
 /** Says what an option gains and loses besides. It follows a sentence on a site, so it names the option again. */
 function tradeSentence(
   option: ComparedOption,
-  gain: Phrase | undefined,
-  prices: readonly Phrase[],
+  gain: NewsPhrase | undefined,
+  prices: readonly NewsPhrase[],
 ): Message | undefined {
   const name = nameOf(option);
   const drawback = listOf(prices.map(({ text }) => text));
@@ -243,7 +243,7 @@ function capitalised(clause: Wording): Message {
   );
 }
 
-function markSentence(today: ComparedOption, last: ComparedOption, lead: Phrase): Message {
+function markSentence(today: ComparedOption, last: ComparedOption, lead: NewsPhrase): Message {
   const [verdict, isShared] = [verdictClause(last), hasLikeTrouble(today, last)];
   // What the files leave open is no effect of the change, so it does not follow "With this change".
   if (last.outcome.status === 'unknown' && !last.shortage) {

@@ -45,7 +45,7 @@ const messages = {
 };
 
 /** Words that follow the name of an option. */
-export interface Phrase {
+export interface NewsPhrase {
   readonly text: Wording;
   /** Replaces `text` after a gain. */
   readonly clause?: Wording | undefined;
@@ -62,16 +62,16 @@ export interface Phrase {
 export interface News {
   readonly status: OutcomeStatus;
   /** The main difference. */
-  readonly lead: Phrase;
+  readonly lead: NewsPhrase;
   /** The gain for which the change is probably made, and the drawback that weighs most against it. */
-  readonly gain?: Phrase | undefined;
-  readonly price?: Phrase | undefined;
+  readonly gain?: NewsPhrase | undefined;
+  readonly price?: NewsPhrase | undefined;
   /** An automatic repair that comes with the gain. */
-  readonly bonus?: Phrase | undefined;
+  readonly bonus?: NewsPhrase | undefined;
   /** The first of the option's drawbacks. */
-  readonly drawback?: Phrase | undefined;
+  readonly drawback?: NewsPhrase | undefined;
   /** What turns a tick into a warning. The option's own verdict does not check it. */
-  readonly risk?: Phrase | undefined;
+  readonly risk?: NewsPhrase | undefined;
   /** How the option gets to its main difference, such as `has 9 TiKV instead of 6`. */
   readonly means?: Message | undefined;
   /** Set if `lead` names the domains that may not fail. It has the cause, if that is known. */
@@ -102,7 +102,7 @@ export function newsOf(today: ComparedOption, last: ComparedOption): News {
   const isMinor = purpose === undefined || (purpose.what === 'latency' && last.differsOnlyIn !== undefined);
   const gain = (isMinor && saving) || phrase(purpose);
   const wait = gain && revealedWait(today, last);
-  const price: Phrase | undefined =
+  const price: NewsPhrase | undefined =
     phrase(drawbacksToName(last)[0]) ?? (wait && { text: message(messages.shown, { wait }), clause: wait });
   const fatal = last.drawbacks.find(({ loss }) => isFatalAlone(loss));
   // An option that cannot carry its load fails on every level. The load is then the news, and not the widest level.
@@ -121,7 +121,7 @@ export function newsOf(today: ComparedOption, last: ComparedOption): News {
     (means ? { text: means } : (provedSurvival(today, last) ?? { text: neutralWords(today, last) }));
   // The shortage or the overload says more than "too little capacity" does.
   const [first] = last.drawbacks;
-  const isImplied = (one: Phrase | undefined) =>
+  const isImplied = (one: NewsPhrase | undefined) =>
     (lead === shortage || lead === overload) &&
     first?.what === 'capacity' &&
     last.untilMonth === 0 &&
@@ -149,8 +149,8 @@ export function newsOf(today: ComparedOption, last: ComparedOption): News {
 function phraseOf(
   difference: OptionDifference,
   { drawbacks }: ComparedOption,
-  cost: Phrase | undefined,
-): Phrase {
+  cost: NewsPhrase | undefined,
+): NewsPhrase {
   const { what, text, short } = difference;
   if (what === 'cost' && cost) return cost;
   const isDrawback = drawbacks.includes(difference);
@@ -158,7 +158,11 @@ function phraseOf(
   return { text, isDrawback, isNovel, ...(what === 'latency' ? { clause: short, isWait: true } : { short }) };
 }
 
-function riskOf(today: ComparedOption, option: ComparedOption, lost: Phrase | undefined): Phrase | undefined {
+function riskOf(
+  today: ComparedOption,
+  option: ComparedOption,
+  lost: NewsPhrase | undefined,
+): NewsPhrase | undefined {
   if (option.change?.ok === false) return { text: message(messages.noWay), isDrawback: true };
   if (option.waitsNeedCpu && !lost) {
     const share = printShare(option.waitsNeedCpu, 'rough');
@@ -184,7 +188,7 @@ function purposeOf(today: ComparedOption, { gains, edits }: ComparedOption): Opt
 const asksForShorterWait = (edit: string) => /^\s*leaders\b/i.test(edit);
 
 /** Words the difference of the bills. If it changes with the load, it is that of the last planned month. */
-function costPhrase(today: ComparedOption, last: ComparedOption): Phrase | undefined {
+function costPhrase(today: ComparedOption, last: ComparedOption): NewsPhrase | undefined {
   const cost = addedCost(today, last, 'whole');
   if (!cost) return undefined;
   const atPresent = (option: ComparedOption) => ({
@@ -236,7 +240,7 @@ function meansOf(today: ComparedOption, last: ComparedOption): Message | undefin
 }
 
 /** Names the loss that today's files leave open, and that the option survives. */
-function provedSurvival(today: ComparedOption, last: ComparedOption): Phrase | undefined {
+function provedSurvival(today: ComparedOption, last: ComparedOption): NewsPhrase | undefined {
   const isOpen = (level: string) =>
     today.survives.some((one) => one.level === level && one.status === 'unknown');
   const proved = last.survives.find(({ level, status }) => status === 'ok' && isOpen(level));

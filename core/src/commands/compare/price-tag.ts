@@ -7,7 +7,7 @@ import { type Description, describeCluster } from '../../model/description/descr
 import { addedCostText } from '../../model/results/proposal/added-cost';
 import { todayUnder } from '../../workspace/proposal/inherit';
 import type { Proposal } from '../../workspace/proposal/proposal';
-import { type Capacity, capacityOf, type ProspectOptions } from '../what-if/prospects';
+import { type CapacityProspects, capacityOf, type ProspectOptions } from '../what-if/prospects';
 import { lastingDifference } from './differences';
 
 const tooFewNodes = tr('too few nodes');
@@ -30,7 +30,7 @@ export function* priceTag(
   return [addedCostText(before, after, language) ?? [], lastingText ?? []].flat();
 }
 
-function* sizing(described: Description, options: ProspectOptions): Steps<Capacity> {
+function* sizing(described: Description, options: ProspectOptions): Steps<CapacityProspects> {
   yield;
   return capacityOf(described, options, yield* trialSizing(described, options));
 }

@@ -4,11 +4,11 @@ import { type Language, render, withoutRepeats } from '../../base/messages/messa
 import { type Unrendered, unpublished } from '../../base/messages/rendered';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import { type Remark, type RemarkRow, remarksFrom } from '../../model/results/statements/remark';
-import type { Note, NoteKind } from '../../workspace/proposal/note';
+import type { Note, ProposalNoteKind } from '../../workspace/proposal/note';
 
 type Key = 'notes' | 'details' | 'caveats';
 
-const places: Readonly<Record<NoteKind, Pick<Remark, 'part' | 'rank' | 'status'>>> = {
+const places: Readonly<Record<ProposalNoteKind, Pick<Remark, 'part' | 'rank' | 'status'>>> = {
   danger: { part: 'also', rank: 'vital', status: 'warning' },
   problem: { part: 'also', rank: 'main', status: 'warning' },
   step: { part: 'todo', rank: 'main' },
@@ -24,7 +24,13 @@ export function optionRemarks(
   caveats: readonly Note[],
   language: Language,
 ): { readonly remarks: readonly Unrendered<Remark>[]; readonly lists: Pick<ComparedOption, Key> } {
-  const rowOf = (id: string, kind: NoteKind, note: Note, at: number, ...keys: Key[]): RemarkRow<Key> => ({
+  const rowOf = (
+    id: string,
+    kind: ProposalNoteKind,
+    note: Note,
+    at: number,
+    ...keys: Key[]
+  ): RemarkRow<Key> => ({
     id: `${id}-${kind}`,
     topic: `option:${index}-${id}-${at}`,
     ...places[kind],

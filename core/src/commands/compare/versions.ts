@@ -20,7 +20,7 @@ const messages = {
 };
 
 /** One column of a comparison. */
-export interface Version {
+export interface ComparedVersion {
   readonly name: string;
   /** The cluster whose figures the column shows. */
   readonly opened: Result<OpenedCluster>;
@@ -38,7 +38,7 @@ export function otherVersion(
   wanted: readonly InputFile[],
   name: string | undefined,
   options: AnswerOptions,
-): Version {
+): ComparedVersion {
   const proposal = openProposal({ today: todaysFiles, wanted }, options);
   const opened = proposal.ok ? proposal : openAlone(wanted, options);
   return {
@@ -75,7 +75,7 @@ export function editedVersion(
   edited: Proposal,
   edits: readonly string[],
   language: Language,
-): Version {
+): ComparedVersion {
   const proposal = { ok: true, result: proposalsOf(edited)(today) } as const;
   return {
     name: translate(messages.proposal, language),

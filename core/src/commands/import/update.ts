@@ -2,7 +2,7 @@
 
 import { message, render, tr } from '../../base/messages/message';
 import { refused } from '../../base/result';
-import { type Addition, addToImport } from '../../generate/import/addition';
+import { type AddedImport, addToImport } from '../../generate/import/addition';
 import type { EarlierImport } from '../../generate/import/earlier';
 import { dumpPath } from '../../generate/import/from-dumps';
 import { type Imported, type ImportOptions, importFiles } from '../../generate/import/import';
@@ -35,7 +35,7 @@ export function updateImport(
   folder: EarlierImport,
   givenFiles: readonly InputFile[],
   options: UpdateOptions,
-): Addition {
+): AddedImport {
   const files = givenFiles.map(splitRows);
   // A file with nothing but rows has no `text`. Without a schema, it can only be meant as a history.
   if (options.parts || files.every(({ text }) => text === '')) return remeasure(folder, files, options);
@@ -60,7 +60,11 @@ export function updateImport(
 }
 
 /** Replaces the measured values of the plan and the files in `state`. */
-function remeasure(folder: EarlierImport, sources: readonly InputFile[], options: UpdateOptions): Addition {
+function remeasure(
+  folder: EarlierImport,
+  sources: readonly InputFile[],
+  options: UpdateOptions,
+): AddedImport {
   const keptText = textOf(folder, historyPath);
   const kept = keptText.trim() === '' ? undefined : readKeptHistory(keptText);
   const opened = openFolder(folder, options);

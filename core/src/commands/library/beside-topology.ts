@@ -11,7 +11,7 @@ import type { Inventory } from '../../input/import/inventory';
 import type { InputFile, Pasted } from '../../workspace/files';
 import { hasPods } from '../../workspace/kubectl/output';
 import { resolvePath } from '../../workspace/paths';
-import { type Origin, withOrigins } from './origins';
+import { type FileOrigin, withOrigins } from './origins';
 
 /** A file of pasted output. Each of its `parts` is an `Inventory`: the nodes, dumps or tables that one command printed. */
 export interface PastedOutput {
@@ -71,7 +71,7 @@ export function askBesideTopology<T>(
  * Returns an in-memory file for each kind of dump in the outputs, with the pasted file that it comes from.
  * `savedDumps` are the dumps that are files already.
  */
-function dumpsIn(outputs: readonly PastedOutput[], savedDumps: readonly InputFile[]): Origin[] {
+function dumpsIn(outputs: readonly PastedOutput[], savedDumps: readonly InputFile[]): FileOrigin[] {
   const [first] = outputs;
   if (first === undefined) return [];
   return mergedDumps(outputs.flatMap(dumpsOf).filter(({ kind }) => kind !== 'stores')).flatMap(
@@ -87,7 +87,7 @@ function dumpsIn(outputs: readonly PastedOutput[], savedDumps: readonly InputFil
 }
 
 /** Returns an in-memory file for each list of stores. They are merged later, together with the saved lists. */
-function storeListsIn(outputs: readonly PastedOutput[], savedDumps: readonly InputFile[]): Origin[] {
+function storeListsIn(outputs: readonly PastedOutput[], savedDumps: readonly InputFile[]): FileOrigin[] {
   const firstPath = pastedDumpPath('stores', outputs[0]?.file.path ?? '', savedDumps) ?? '';
   return outputs
     .flatMap((output) =>

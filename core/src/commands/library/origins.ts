@@ -5,12 +5,12 @@
  */
 
 import { unpublished } from '../../base/messages/rendered';
-import { LineIndex, type Position, type Range } from '../../base/text/tree/lines';
+import { LineIndex, type Position, type TextRange } from '../../base/text/tree/lines';
 import type { CheckedFile, CheckResult } from '../../model/results/check-result';
 import type { InputFile } from '../../workspace/files';
 
 /** A file that exists only in memory, with the user's file that it was made from. */
-export interface Origin {
+export interface FileOrigin {
   readonly file: InputFile;
   readonly source: InputFile;
   /** True if messages keep the in-memory file's name, because they tell the user what to write into such a file. */
@@ -25,7 +25,7 @@ const fileStart: Position = { line: 0, character: 0 };
  * source, and otherwise the start of the source. Fixes for in-memory files are dropped, because there is no file to
  * edit.
  */
-export function withOrigins<Data>(data: Data, origins: readonly Origin[]): Data {
+export function withOrigins<Data>(data: Data, origins: readonly FileOrigin[]): Data {
   const byPath = new Map(origins.map((origin) => [origin.file.path, origin]));
   // A message may name a file by its path or, unless it is a dump (`state`), by its base name.
   const sourcePathByName = new Map(
@@ -44,10 +44,10 @@ export function withOrigins<Data>(data: Data, origins: readonly Origin[]): Data 
   );
   const locators = new Map(origins.map((origin) => [origin, locator(origin)]));
   // A picture finds its nodes by their identity, so an object that stands in two places gets one copy.
-  const copies = new Map<object, { readonly origin: Origin | undefined; readonly copied: unknown }>();
+  const copies = new Map<object, { readonly origin: FileOrigin | undefined; readonly copied: unknown }>();
   // Copies a value recursively. An object without a `path` refers to the same file as its parent. `enclosingOrigin` is
   // set if the parent's file exists only in memory.
-  const copy = (value: unknown, enclosingOrigin: Origin | undefined): unknown => {
+  const copy = (value: unknown, enclosingOrigin: FileOrigin | undefined): unknown => {
     if (typeof value === 'string')
       return (
         byPath.get(value)?.source.path ??
@@ -88,7 +88,7 @@ function escapeForRegExp(text: string): string {
 }
 
 /** Returns a function that converts a range in the in-memory file to a range in its source. */
-function locator({ file, source }: Origin): (range: Range) => Range {
+function locator({ file, source }: FileOrigin): (range: TextRange) => TextRange {
   const lines = file.text.split('\n');
   const sourceLines = new LineIndex(source.text);
   // A generated plan starts with the text of the user's plan, so ranges in that part need no conversion.

@@ -3,7 +3,7 @@
 import { remembered } from '../../base/collections/remembered';
 import { sourceOf } from '../../base/text/tree/place';
 import type { Inventory } from '../../input/import/inventory';
-import type { Statement } from '../../input/import/schema/script';
+import type { SqlStatement } from '../../input/import/schema/script';
 import type { InputFile } from '../../workspace/files';
 import { analyseFile } from '../../workspace/workspace';
 
@@ -35,6 +35,6 @@ export function isOnlySql(file: InputFile, parts: readonly Inventory[]): boolean
   return kindOf(file) === 'sql' || (isReadAsSql(file) && !hasTables);
 }
 
-export function createsTable({ changes }: Statement): boolean {
+export function createsTable({ changes }: SqlStatement): boolean {
   return changes.some(({ kind }) => kind === 'createTable');
 }

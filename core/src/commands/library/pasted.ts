@@ -29,7 +29,7 @@ import { planPath } from '../../workspace/plans';
 import { withSaveAdvice } from '../../workspace/record/kubectl-lists';
 import { askBesideTopology, pastedDumpPath, pastedOf } from './beside-topology';
 import { linkFiles } from './link-files';
-import { type Origin, withOrigins } from './origins';
+import { type FileOrigin, withOrigins } from './origins';
 import { columnGaps, gapsBesideTopology } from './paste-gaps';
 import { createsTable, isOnlySql, isReadAsSql, kindOf, variablesIn } from './pasted-sql';
 
@@ -318,10 +318,10 @@ function assignPaths(importedFiles: readonly InputFile[], { firstPasted, pasted,
     ? preferredPath.replace(/yaml$/, 'yml')
     : preferredPath;
   const savedDumps = others.filter(({ state }) => state);
-  const origins: Origin[] = [];
+  const origins: FileOrigin[] = [];
   const notes = [];
   // `governed` lists the settings files that apply to a file. An imported file inherits them from its source.
-  const add = (path: string, text: string, source: InputFile, extraFields: Partial<Origin> = {}) =>
+  const add = (path: string, text: string, source: InputFile, extraFields: Partial<FileOrigin> = {}) =>
     origins.push({ file: { path, text, governed: source.governed ?? [] }, source, ...extraFields });
   for (const { path, text } of importedFiles) {
     const kind = kindByName(path);

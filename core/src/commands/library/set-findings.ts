@@ -1,7 +1,7 @@
 /** Moves the findings of `check --set` from the edited copies of the plan files back to the user's own lines. */
 
 import { parseFile } from '../../base/text/parse';
-import { LineIndex, type Range } from '../../base/text/tree/lines';
+import { LineIndex, type TextRange } from '../../base/text/tree/lines';
 import type { Place, YamlNode } from '../../base/text/tree/node';
 import { absolute } from '../../base/text/tree/place';
 import { find } from '../../base/text/tree/walk';
@@ -21,7 +21,7 @@ export function inOwnFiles(
       .filter((file) => !own.includes(file))
       .map((file) => [file.path, rangeMover(file, textIn(own, file.path))]),
   );
-  const moved = (path: string, range: Range) => movers.get(path)?.(range) ?? range;
+  const moved = (path: string, range: TextRange) => movers.get(path)?.(range) ?? range;
   const files = result.files
     .filter(({ path, findings }) => findings.length > 0 || own.some((file) => file.path === path))
     .map((file) => ({
@@ -36,7 +36,7 @@ export function inOwnFiles(
   return { ...result, files, summary: { ...result.summary, files: files.length } };
 }
 
-function rangeMover({ path, text }: InputFile, ownText: string): (range: Range) => Range {
+function rangeMover({ path, text }: InputFile, ownText: string): (range: TextRange) => TextRange {
   const [root, ownRoot] = [text, ownText].map((one) => parseFile(path, one).documents[0]?.root);
   const [lines, ownLines] = [new LineIndex(text), new LineIndex(ownText)];
   return ({ start }) => {

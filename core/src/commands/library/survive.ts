@@ -1,6 +1,6 @@
 /** Runs `survive` for the library, and for the command line, which often shows only the summary. */
 
-import type { Shown } from '../../answers/survive/shown-repairs';
+import type { ShownPart } from '../../answers/survive/shown-repairs';
 import type { SurviveResult } from '../../model/results/results';
 import type { InputFile } from '../../workspace/files';
 import { survive } from '../survive';
@@ -11,7 +11,7 @@ import type { Outcome, SurviveOptions } from './types';
 
 /** Checks the arguments, and returns the whole answer or as much of it as the summary reads. */
 export function surviveFor(
-  shown: Shown,
+  shown: ShownPart,
   files: readonly InputFile[],
   options: SurviveOptions,
 ): Outcome<SurviveResult> {

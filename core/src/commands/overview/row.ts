@@ -10,7 +10,7 @@ import { type Analysis, findingsAt } from '../../check/analyse';
 import type { Cluster } from '../../input/cluster/cluster';
 import { type Headline, headlineOf, markOf } from '../../model/results/outcome';
 import type { ClusterNames, ClusterOverview, ClusterRow } from '../../model/results/overview/overview-result';
-import { chosenRemedy, type Purchase } from '../../model/results/remedy';
+import { chosenRemedy, type PurchaseLine } from '../../model/results/remedy';
 import type { ClusterAnswers } from '../../model/results/report';
 import { dateAfter } from '../../model/results/size/dates';
 import type { SizeResult } from '../../model/results/size-result';
@@ -115,14 +115,14 @@ function* findingPurchases(
   cluster: Cluster,
   analysis: Analysis,
   size: SizeResult,
-): Steps<readonly Purchase[]> {
+): Steps<readonly PurchaseLine[]> {
   if (size.unread) return [];
   const { language, today } = analysis;
   const options = yield* findingRemedies(proposalOf(analysis, cluster), { language, today });
   return chosenRemedy(options)?.purchases ?? [];
 }
 
-function sizeFigures(size: SizeResult, purchases: readonly Purchase[]): Partial<ClusterRow> {
+function sizeFigures(size: SizeResult, purchases: readonly PurchaseLine[]): Partial<ClusterRow> {
   if (size.unread) return {};
   const { needs, outcome, billToday, currency = 'USD', today } = size;
   const disks = storeDisks(size);

@@ -3,7 +3,7 @@
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { editFormOf } from '../../generate/edit-forms/all';
-import type { Doubt, EditField, EditForm, Filled, Typed } from '../../generate/edit-forms/edit-form';
+import type { EditField, EditForm, Filled, LikelySlip, Typed } from '../../generate/edit-forms/edit-form';
 import type { Wanted } from '../../generate/what-if/control-definition';
 import { standInsOf } from '../../input/cluster/stand-ins';
 import type { WhatIf } from './what-if';
@@ -33,7 +33,11 @@ export type FormAnswer =
   | Filled
   /** The whole list of the proposal's edits, with the new ones at its end. */
   | { readonly edits: readonly string[] }
-  | { readonly problem: Message; readonly field?: string | undefined; readonly doubts?: readonly Doubt[] };
+  | {
+      readonly problem: Message;
+      readonly field?: string | undefined;
+      readonly doubts?: readonly LikelySlip[];
+    };
 
 /** Returns the form, or the result of its answers. A form without fields is answered at once. */
 export function* answeringForm(trial: WhatIf, wanted: Wanted, request: FormRequest): Steps<FormAnswer> {

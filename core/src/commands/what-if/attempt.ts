@@ -10,7 +10,7 @@ import { withControlEdits } from '../../generate/what-if/rewrite';
 import type { Proposal } from '../../workspace/proposal/proposal';
 
 /** A proposal with the steps that led to it. */
-export interface Attempt {
+export interface TriedProposal {
   readonly proposal: Proposal;
   readonly steps: readonly RemedyStep[];
 }
@@ -20,14 +20,17 @@ export const addedNodes = (orders: readonly Order[]) =>
   sum(orders.map(({ count, present }) => count.mid - present));
 
 /** Returns the attempt after one more step, or undefined if there is no step or the files cannot take it. */
-export function withStep({ proposal, steps }: Attempt, step: RemedyStep | undefined): Attempt | undefined {
+export function withStep(
+  { proposal, steps }: TriedProposal,
+  step: RemedyStep | undefined,
+): TriedProposal | undefined {
   const next = step && withControlEdits(proposal, step.edits);
   if (step === undefined || !next?.ok || newError(proposal, next.result) !== undefined) return undefined;
   return { proposal: next.result, steps: [...steps, step] };
 }
 
 /** Returns the attempt with the nodes of these orders, or undefined if they cannot be tried. */
-export function withOrders(attempt: Attempt, orders: readonly Order[]): Attempt | undefined {
+export function withOrders(attempt: TriedProposal, orders: readonly Order[]): TriedProposal | undefined {
   if (addedNodes(orders) > maxTriedNodes || orders.some(({ costsQuorum }) => costsQuorum)) return undefined;
   return orders.length === 0 ? attempt : withStep(attempt, orderStep(attempt.proposal, orders));
 }

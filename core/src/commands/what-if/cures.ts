@@ -31,14 +31,14 @@ import { markOf } from '../../model/results/outcome';
 import type { Component, Resource } from '../../model/results/resource';
 import type { QuickSizeResult } from '../../model/results/size-result';
 import type { Proposal } from '../../workspace/proposal/proposal';
-import { type Attempt, withStep } from './attempt';
-import { type Scarcity, type Shortfall, shortfallOf } from './shortfall';
+import { type TriedProposal, withStep } from './attempt';
+import { type CapacityShortage, type Scarcity, shortfallOf } from './shortfall';
 
 /** An attempt that is only made when it is asked for. Undefined if the files cannot take its step. */
-type Candidate = () => Attempt | undefined;
+type Candidate = () => TriedProposal | undefined;
 
 /** Returns true if a step that leaves `next` is better than what leaves `best`. */
-type Preference = (next: Shortfall, best: Shortfall) => boolean;
+type Preference = (next: CapacityShortage, best: CapacityShortage) => boolean;
 
 const leavesLess: Preference = (next, best) => next.size < best.size;
 
@@ -52,10 +52,10 @@ const isCheaper: Preference = (next, best) =>
 const keyOf = ({ role, resource }: Scarcity) => `${role} ${resource}`;
 
 export class Cures {
-  readonly unchanged: Attempt;
+  readonly unchanged: TriedProposal;
   private readonly shortfalls = remembered((described: Description) => shortfallOf(described, this.horizon));
   /** Each step is made once, so that attempts which begin alike share their work. */
-  private readonly candidates = remembered((_: Attempt) => new Map<string, readonly Candidate[]>());
+  private readonly candidates = remembered((_: TriedProposal) => new Map<string, readonly Candidate[]>());
 
   constructor(
     start: Proposal,
@@ -67,12 +67,12 @@ export class Cures {
   }
 
   /** Returns what an attempt still lacks. */
-  shortfall({ proposal }: Attempt): Shortfall {
+  shortfall({ proposal }: TriedProposal): CapacityShortage {
     return this.shortfalls(this.descriptionOf(proposal));
   }
 
   /** The settings that relieve a shortage, and give up no safety. */
-  private readonly safeSettings = once((): Attempt => {
+  private readonly safeSettings = once((): TriedProposal => {
     // A setting that causes the shortage comes first, because the other steps may not be needed without it.
     const withDefaults = [
       mergeStep,
@@ -87,19 +87,19 @@ export class Cures {
   });
 
   /** Returns the attempt with other settings. An unsafe one never joins safe ones, which could then not be recommended. */
-  setting(): Attempt {
+  setting(): TriedProposal {
     const safe = this.safeSettings();
     return safe === this.unchanged && this.lacksDisks()
       ? this.ifItHelps(safe, isolationStep(safe.proposal))
       : safe;
   }
 
-  objective(): Attempt {
+  objective(): TriedProposal {
     return this.lacksDisks() ? this.ifItHelps(this.unchanged, replaceStep) : this.unchanged;
   }
 
   /** Returns the attempt in which everything that is scarce grows. */
-  largerMachines(): Attempt {
+  largerMachines(): TriedProposal {
     return this.upgraded(this.unchanged, this.shortfall(this.unchanged).scarce, () => leavesLess);
   }
 
@@ -107,7 +107,7 @@ export class Cures {
    * Returns the attempt that leaves each shortage to its cheapest cure: a safe setting, a larger machine, or else the
    * nodes that are added afterwards. `withSettings` is false if the settings were found not to work.
    */
-  cheapestMix(withSettings: boolean): Attempt {
+  cheapestMix(withSettings: boolean): TriedProposal {
     const settings = withSettings ? this.safeSettings() : this.unchanged;
     // Nobody shrinks the caches to fit a memory that must grow anyway.
     const lacksMemory = this.shortfall(settings).scarce.some(({ resource }) => resource === 'memory');
@@ -118,17 +118,17 @@ export class Cures {
   }
 
   /** Returns the attempt with what no other cure relieves. This follows the order, because Prometheus needs room for new stores. */
-  withUnavoidable(attempt: Attempt): Attempt {
+  withUnavoidable(attempt: TriedProposal): TriedProposal {
     return this.upgraded(attempt, this.shortfall(attempt).unavoidable, () => leavesLess);
   }
 
-  withCaches(attempt: Attempt): Attempt {
+  withCaches(attempt: TriedProposal): TriedProposal {
     const step = markOf(this.before, 'memory') === undefined ? undefined : cacheStep(attempt.proposal);
     return withStep(attempt, step) ?? attempt;
   }
 
   /** Returns the attempt with faster disks, and the one with more memory. Each is undefined if it does not help. */
-  forDiskSpeed(start: Attempt): (Attempt | undefined)[] {
+  forDiskSpeed(start: TriedProposal): (TriedProposal | undefined)[] {
     const { needs } = this.before;
     const isSlow =
       isShortage(markOf(this.before, 'disk-speed') ?? 'ok') ||
@@ -145,17 +145,17 @@ export class Cures {
   }
 
   /** Returns true if larger machines of a role can win against its nodes in a mix. */
-  weighsMachines(attempt: Attempt, role: SizedRole): boolean {
+  weighsMachines(attempt: TriedProposal, role: SizedRole): boolean {
     return this.againstNodes(attempt, role) !== undefined;
   }
 
   /** Returns true if the larger machines that `next` gives to a role are a better cure than the nodes that `attempt` lacks. */
-  beatsNodes(next: Attempt, attempt: Attempt, role: SizedRole): boolean {
+  beatsNodes(next: TriedProposal, attempt: TriedProposal, role: SizedRole): boolean {
     return this.againstNodes(attempt, role)?.(this.shortfall(next), this.shortfall(attempt)) ?? false;
   }
 
   /** Returns true if an attempt with its nodes is known to cost no less than new nodes alone. */
-  savesNothing(attempt: Attempt): boolean {
+  savesNothing(attempt: TriedProposal): boolean {
     const { plan } = attempt.proposal;
     const [after, nodes] = [this.shortfall(attempt), this.shortfall(this.unchanged)];
     const isPriced = nodes.scarce.every(({ role }) => followsHardware(plan, role));
@@ -163,7 +163,7 @@ export class Cures {
   }
 
   /** Says how larger machines of a role are compared with nodes. Without a price, they are not, as long as nodes will do. */
-  private againstNodes(attempt: Attempt, role: SizedRole): Preference | undefined {
+  private againstNodes(attempt: TriedProposal, role: SizedRole): Preference | undefined {
     const shortfall = this.shortfall(attempt);
     if (followsHardware(attempt.proposal.plan, role) && shortfall.cost !== undefined) return isCheaper;
     return shortfall.beyondNodes.includes(role) ? leavesLess : undefined;
@@ -171,41 +171,41 @@ export class Cures {
 
   /** Returns the attempt with the preferred size of each scarce resource. Without a preference, a role stays as it is. */
   private upgraded(
-    start: Attempt,
+    start: TriedProposal,
     scarce: readonly Scarcity[],
-    preferenceFor: (attempt: Attempt, role: SizedRole) => Preference | undefined,
-  ): Attempt {
+    preferenceFor: (attempt: TriedProposal, role: SizedRole) => Preference | undefined,
+  ): TriedProposal {
     return [...groupBy(scarce, keyOf)].reduce((attempt, [key, [one]]) => {
       const preference = preferenceFor(attempt, one.role);
-      const isScarce = ({ scarce, unavoidable, size }: Shortfall) =>
+      const isScarce = ({ scarce, unavoidable, size }: CapacityShortage) =>
         size === Number.MAX_VALUE || [...scarce, ...unavoidable].some((other) => keyOf(other) === key);
       return preference ? this.best(attempt, this.upgradesOf(attempt, one), preference, isScarce) : attempt;
     }, start);
   }
 
-  private upgradesOf(attempt: Attempt, one: Scarcity): readonly Candidate[] {
+  private upgradesOf(attempt: TriedProposal, one: Scarcity): readonly Candidate[] {
     return this.candidatesOf(attempt, keyOf(one), () =>
       upgradeSteps(attempt.proposal, one.role, one.resource),
     );
   }
 
-  private candidatesOf(attempt: Attempt, key: string, steps: () => (() => RemedyStep | undefined)[]) {
+  private candidatesOf(attempt: TriedProposal, key: string, steps: () => (() => RemedyStep | undefined)[]) {
     return cached(this.candidates(attempt), key, () =>
       steps().map((step) => once(() => withStep(attempt, step()))),
     );
   }
 
-  private ifItHelps(attempt: Attempt, step: RemedyStep | undefined): Attempt {
+  private ifItHelps(attempt: TriedProposal, step: RemedyStep | undefined): TriedProposal {
     return step ? this.best(attempt, [() => withStep(attempt, step)], leavesLess) : attempt;
   }
 
   /** Returns the first of the best candidates, or `attempt` if none is better. They are made only while the last one `isShort`. */
   private best(
-    attempt: Attempt,
+    attempt: TriedProposal,
     candidates: readonly Candidate[],
     isBetter: Preference,
-    isShort = ({ size }: Shortfall) => size > 0,
-  ): Attempt {
+    isShort = ({ size }: CapacityShortage) => size > 0,
+  ): TriedProposal {
     let [best, last] = [attempt, attempt];
     for (const candidate of candidates) {
       if (!isShort(this.shortfall(last))) break;

@@ -17,7 +17,7 @@ import { hasGrowth } from '../../model/capacity/limit/deciding';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { markOf } from '../../model/results/outcome';
 import { addedCost } from '../../model/results/proposal/added-cost';
-import type { Purchase, Reason, Remedy } from '../../model/results/remedy';
+import type { PurchaseLine, Reason, Remedy } from '../../model/results/remedy';
 import type { QuickSizeResult } from '../../model/results/size-result';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { capacityOf, type ProspectOptions } from './prospects';
@@ -35,7 +35,7 @@ export interface RemedyOptions extends ProspectOptions {
 }
 
 /** The figures of a remedy, without the words for what it changes. */
-export type Effect = Pick<
+export type RemedyEffect = Pick<
   Remedy,
   | 'costPerMonth'
   | 'costOnce'
@@ -59,7 +59,7 @@ export function effectOf(
   after: QuickSizeResult,
   given: RemedyOptions,
   withoutNodes: Description | undefined,
-): Effect {
+): RemedyEffect {
   const from = describeCluster(proposal.today.cluster, proposal.today.plan);
   const to = describeCluster(proposal.cluster, proposal.plan);
   const { horizon, today } = periodOf(to, given);
@@ -76,12 +76,12 @@ export function effectOf(
     (what) => markOf(after, what) === 'unknown',
   );
   const { language } = given;
-  const slow = lazyFields<Pick<Effect, 'purchases' | 'reasons'>>({
+  const slow = lazyFields<Pick<RemedyEffect, 'purchases' | 'reasons'>>({
     purchases: () => {
       const schedule = once(() =>
         withoutNodes ? deliveriesOf(withoutNodes, ordersOf(withoutNodes, horizon), horizon) : [],
       );
-      return rendered<Purchase[]>(
+      return rendered<PurchaseLine[]>(
         purchasesOf(proposal, { today: before.needs, proposed: after.needs }, schedule, options),
         language,
       );
@@ -99,7 +99,7 @@ export function effectOf(
     },
   });
   const brief = givesNodesBack(to) ? slow.purchases.filter(({ costInAll }) => costInAll !== undefined) : [];
-  const total = (lines: readonly Purchase[], cost: 'costInAll' | 'costPerMonth') =>
+  const total = (lines: readonly PurchaseLine[], cost: 'costInAll' | 'costPerMonth') =>
     sum(lines.map((one) => one[cost] ?? 0));
   const again = brief.length > 0 ? slow.purchases.filter(({ isRepeat }) => isRepeat) : [];
   const knowsUse = knowsData || knowsQueries || Object.keys(proposal.plan?.observed ?? {}).length > 0;
@@ -125,5 +125,5 @@ export function effectOf(
             : when,
     status: isUnknown || lacksCapacity(after.outcome) ? 'unknown' : 'ok',
   } as const;
-  return withFields(rendered<Omit<Effect, keyof typeof slow>>(figures, language), slow);
+  return withFields(rendered<Omit<RemedyEffect, keyof typeof slow>>(figures, language), slow);
 }

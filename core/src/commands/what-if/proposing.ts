@@ -36,13 +36,13 @@ export interface ProposalPart {
   readonly problem?: Message;
 }
 
-export interface Proposed {
+export interface ProposalWithParts {
   readonly proposal: Proposal;
   readonly parts: readonly ProposalPart[];
 }
 
 /** Returns the proposal only if all its parts were made. Half of it may do harm, as a removal without its replacement does. */
-export function withAllParts({ proposal, parts }: Proposed): Result<Proposal> {
+export function withAllParts({ proposal, parts }: ProposalWithParts): Result<Proposal> {
   const failed = parts.find(({ problem }) => problem !== undefined);
   return failed?.problem === undefined
     ? { ok: true, result: proposal }
@@ -73,7 +73,7 @@ export class Proposer {
    * Returns the proposal with all parts. If a dump would override one of them, its `today` loses the dumps too, so that
    * the two differ only in those parts. Fails if a value cannot be written.
    */
-  *proposing(wanted: Wanted, remedy: TriedRemedy | undefined): Steps<Result<Proposed>> {
+  *proposing(wanted: Wanted, remedy: TriedRemedy | undefined): Steps<Result<ProposalWithParts>> {
     const { language, lastSteps } = this;
     const { edits = [] } = wanted;
     const values = remedy ? [] : changedControlValues(this.withoutDumps(), wanted);

@@ -28,7 +28,7 @@ import type { OpenedCluster } from '../../workspace/proposal/proposal';
 import { judgingParts, overallVerdict } from '../overall';
 import { type Lasting, lastingOf } from './lasting';
 
-export interface Prospects extends Capacity {
+export interface Prospects extends CapacityProspects {
   /** The verdict of `survive`. */
   readonly survival: AnswerOutcome;
   /** The overall verdict, which the first lens of the cluster's file shows too. */
@@ -38,7 +38,7 @@ export interface Prospects extends Capacity {
 }
 
 /** The part of the prospects that needs no workspace and no simulation. */
-export interface Capacity
+export interface CapacityProspects
   extends Priced,
     Pick<ComparedOption, 'untilMonth' | 'until' | 'daysLeft' | 'writeMs' | 'readMs' | 'mostQps'>,
     Required<Pick<ComparedOption, 'holds' | 'byteFamily'>> {
@@ -86,14 +86,14 @@ export function capacityOf(
   described: Description,
   options: ProspectOptions & { readonly horizon?: number | undefined },
   sized?: QuickSizeResult,
-): Capacity {
+): CapacityProspects {
   // `size` withdraws its figures if one that it needs cannot be read.
   const latencies = once(() =>
     (capacity.size.unread ? [] : latenciesOf(described, options)).map(
       (figure) => figure && { low: figure.low, mid: figure.value, high: figure.high },
     ),
   );
-  const capacity: Capacity = lazyFields<Capacity>({
+  const capacity: CapacityProspects = lazyFields<CapacityProspects>({
     size: () => sized ?? quickSize(described, options),
     lasting: () => lastingOf(capacity, options.language),
     untilMonth: () => {

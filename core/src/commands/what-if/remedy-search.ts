@@ -20,9 +20,9 @@ import type { QuickSizeResult } from '../../model/results/size-result';
 import { isWorse } from '../../model/results/verdict';
 import { lackOfNodes } from '../../workspace/kubectl/grown-pools';
 import type { OpenedCluster, Proposal } from '../../workspace/proposal/proposal';
-import { type Attempt, addedNodes, withOrders } from './attempt';
+import { addedNodes, type TriedProposal, withOrders } from './attempt';
 import { Cures } from './cures';
-import { type Effect, effectOf, type RemedyOptions } from './effect';
+import { effectOf, type RemedyEffect, type RemedyOptions } from './effect';
 import { isOutOfProportion, priceOf } from './offered-remedies';
 
 const messages = {
@@ -50,7 +50,7 @@ export interface TriedRemedy {
 export const descriptionOf = ({ cluster, plan }: OpenedCluster) => describeCluster(cluster, plan);
 
 /** Why an attempt is no remedy. `what` is the condition that it leaves. */
-export interface Obstacle {
+export interface RemedyObstacle {
   readonly what?: string;
   readonly why?: Message;
 }
@@ -63,7 +63,7 @@ export function titleOf(clauses: readonly Message[]): Message {
 }
 
 /** Words some steps of a remedy. `cautions` stand before their drawbacks. */
-function wordsOf(steps: Attempt['steps'], cautions: readonly Wording[]) {
+function wordsOf(steps: TriedProposal['steps'], cautions: readonly Wording[]) {
   const settings = steps.flatMap((step) => step.settings ?? []);
   const drawbacks = steps.flatMap(({ drawback }) => drawback ?? []);
   return {
@@ -75,13 +75,13 @@ function wordsOf(steps: Attempt['steps'], cautions: readonly Wording[]) {
 
 export class RemedySearch {
   /** Why the last attempt that was judged is no remedy. */
-  obstacle: Obstacle;
+  obstacle: RemedyObstacle;
   private readonly cures: Cures;
   private readonly descriptionOf: (proposal: Proposal) => Description;
   private readonly nodes = once(() => this.judged('nodes', this.cures.unchanged));
   private readonly setting = once(() => this.completed('setting', this.cures.setting()));
   /** The mix and the option in which every machine grows are often the same attempt. */
-  private readonly withMachines = remembered((attempt: Attempt) => this.completed('machines', attempt));
+  private readonly withMachines = remembered((attempt: TriedProposal) => this.completed('machines', attempt));
   private readonly horizon: number;
 
   constructor(
@@ -130,7 +130,7 @@ export class RemedySearch {
    * wins, then the cheaper, then the one that adds fewer nodes. On a tie the disks win, because the effect of memory is
    * only estimated.
    */
-  private forDiskSpeed(start: Attempt): TriedRemedy | undefined {
+  private forDiskSpeed(start: TriedProposal): TriedRemedy | undefined {
     const [disks, memory] = this.cures.forDiskSpeed(start).map((way) => {
       const tried = way && this.withMachines(way);
       return tried && { ...tried, added: addedNodes(this.cures.shortfall(way).orders) };
@@ -156,7 +156,7 @@ export class RemedySearch {
     return { ...chosen, remedy: withFields(remedy, words) };
   }
 
-  private completed(kind: RemedyKind, attempt: Attempt): TriedRemedy | undefined {
+  private completed(kind: RemedyKind, attempt: TriedProposal): TriedRemedy | undefined {
     if (attempt.steps.length === 0) return undefined;
     const first = this.judged(kind, attempt);
     const isComplete = first?.remedy.remains.length === 0;
@@ -165,7 +165,7 @@ export class RemedySearch {
   }
 
   /** Adds the nodes that an attempt still needs. Returns its remedy, or undefined if the result is not good enough. */
-  private judged(kind: RemedyKind, withoutNodes: Attempt): TriedRemedy | undefined {
+  private judged(kind: RemedyKind, withoutNodes: TriedProposal): TriedRemedy | undefined {
     const orders = this.cures.shortfall(withoutNodes).orders;
     const ordered = withOrders(withoutNodes, orders);
     // More stores end a trial, and the cluster then needs spare TiDB and PD too.
@@ -208,7 +208,7 @@ export class RemedySearch {
 
   private remedyOf(
     kind: RemedyKind,
-    { proposal, steps }: Attempt,
+    { proposal, steps }: TriedProposal,
     withoutNodes: Proposal,
     after: QuickSizeResult,
   ): Remedy {
@@ -242,6 +242,6 @@ export class RemedySearch {
         }),
       remains: after.outcome.conditions.filter(isLackOfCapacity).map(({ reason = '' }) => reason),
     };
-    return withFields(rendered<Omit<Remedy, keyof Effect>>(remedy, language), effect);
+    return withFields(rendered<Omit<Remedy, keyof RemedyEffect>>(remedy, language), effect);
   }
 }

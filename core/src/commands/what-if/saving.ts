@@ -4,12 +4,12 @@ import { isMeasured } from '../../answers/size/needs';
 import { trialSize } from '../../answers/size/quick-size';
 import { isAsSafe } from '../../answers/size/saving/as-safe';
 import {
-  type Cut,
   evenCutsOf,
   freedNodes,
   freesEnough,
   largestCuts,
   machineCount,
+  type Reduction,
 } from '../../answers/size/saving/room';
 import { fewest, fewestInSteps } from '../../base/collections/fewest';
 import { message, tr } from '../../base/messages/message';
@@ -100,7 +100,7 @@ function hasSoundFiles({ cluster, workspace }: Proposal): boolean {
 function savingBetween(
   before: Description,
   after: Description,
-  cuts: readonly Cut[],
+  cuts: readonly Reduction[],
   options: RemedyOptions,
 ): Unrendered<Saving> {
   const { shapes, plan } = before.demand.subject;

@@ -30,7 +30,7 @@ export interface Scarcity {
   readonly resource: Upgrade;
 }
 
-export interface Shortfall {
+export interface CapacityShortage {
   /** The orders of the components that have too few nodes. */
   readonly orders: readonly Order[];
   /** Everything that larger machines could relieve. */
@@ -49,7 +49,7 @@ const holdsData = (component: Component) => component === 'tikv' || roleOf(compo
 const scarcity = (component: Component, resource: Upgrade) => ({ role: roleOf(component), resource });
 
 /** Returns what a cluster lacks within `horizon` months. Each field is computed when it is first read. */
-export function shortfallOf(described: Description, horizon: number): Shortfall {
+export function shortfallOf(described: Description, horizon: number): CapacityShortage {
   const budgets = budgetsOf(described, horizon).flatMap(({ status, resource, components }) =>
     isShortage(status) && resource !== 's3' ? { resource, components } : [],
   );
@@ -68,7 +68,7 @@ export function shortfallOf(described: Description, horizon: number): Shortfall 
     const ordered = shortfall.orders.map(({ component }) => component);
     return budgets.filter((one) => one.resource === 'memory' || !relievesDisk(ordered, one.components));
   };
-  const shortfall: Shortfall = lazyFields<Shortfall>({
+  const shortfall: CapacityShortage = lazyFields<CapacityShortage>({
     orders: () => ordersOf(described, horizon).filter(({ short }) => short !== null),
     scarce: () => [
       ...shortfall.orders.flatMap(scarcitiesOf),

@@ -37,7 +37,7 @@ import type { Workspace } from '../../workspace/workspace';
 import { editedControls } from './edited-controls';
 import { type CapacityHeadline, filesHeadline, triedHeadline } from './headline';
 import { addressNotes, removalNotes } from './machine-notes';
-import { type Proposed, Proposer, withAllParts } from './proposing';
+import { type ProposalWithParts, Proposer, withAllParts } from './proposing';
 import { type ProspectOptions, type Prospects, prospectsOf } from './prospects';
 import { noRemedies, type Remedies, remediesOf } from './remedies';
 import type { TriedRemedy } from './remedy-search';
@@ -228,7 +228,7 @@ export class WhatIf {
   }
 
   /** Returns the proposal, with the list of its parts. */
-  *listing(wanted: Wanted): Steps<Result<Proposed>> {
+  *listing(wanted: Wanted): Steps<Result<ProposalWithParts>> {
     if (this.problem !== undefined) return { ok: false, problem: this.problem };
     return yield* this.proposer.proposing(wanted, yield* this.chosenRemedy(wanted));
   }

@@ -6,7 +6,7 @@ import { absolute } from '../../base/text/tree/place';
 import { lineEnd, lineStart } from '../../base/text/yaml/lexical';
 import type { Analysis } from '../../check/analyse';
 import { documentedRules } from '../../rules/documented';
-import { type Completion, completionOf, type Offer, valueOffer } from './offer';
+import { type Completion, type CompletionOffer, completionOf, valueOffer } from './offer';
 
 /** Matches a comment line up to the cursor, if its text may be the start of a directive. The group is that text. */
 const directiveCommentPattern = /^[ \t]*#[ \t]*(regionwise.*|r[a-z]*)$/;
@@ -47,7 +47,7 @@ function directiveOffers(
   text: string,
   language: Language,
   codesInFile: () => readonly string[],
-): { readonly typed: string; readonly offers: readonly Offer[] } {
+): { readonly typed: string; readonly offers: readonly CompletionOffer[] } {
   const silenceMatch = silencePattern.exec(text);
   if (silenceMatch !== null)
     return { typed: silenceMatch[2] ?? '', offers: codeOffers(codesInFile(), language) };
@@ -68,7 +68,7 @@ function directiveOffers(
 }
 
 /** Offers `firstCodes`, and then the codes of all documented rules. */
-function codeOffers(firstCodes: readonly string[], language: Language): Offer[] {
+function codeOffers(firstCodes: readonly string[], language: Language): CompletionOffer[] {
   const titleByCode = new Map(documentedRules.map(({ code, title }) => [code, translate(title, language)]));
   return [...new Set([...firstCodes, ...titleByCode.keys()])].map((label) =>
     valueOffer(label, titleByCode.get(label)),

@@ -22,7 +22,7 @@ import { configValueOffers } from './config-values';
 import { fieldValueOffers } from './field-values';
 import { fieldOffers, metaOffers, sectionOffers } from './fields';
 import { instanceOffers } from './instance-snippet';
-import { type Completion, completionOf, distinctOffers, type Offer } from './offer';
+import { type Completion, type CompletionOffer, completionOf, distinctOffers } from './offer';
 import { objectTypeOffers, schemaKeyOffers, schemaValueOffers } from './operator-offers';
 import { sectionSnippets, specialInstanceOffers } from './section-snippets';
 
@@ -38,7 +38,7 @@ export function topologyCompletions(context: CursorContext): Completion[] {
   return distinctOffers(offers).map((offer) => toCompletion(offer, context, insertion));
 }
 
-function tiupOffers(context: CursorContext): Offer[] {
+function tiupOffers(context: CursorContext): CompletionOffer[] {
   const { cursor } = context;
   const isMetaYaml = context.cluster?.kind === 'tiup-meta';
   const spot = tiupSpot(cursor.path, isMetaYaml);
@@ -52,7 +52,7 @@ function tiupOffers(context: CursorContext): Offer[] {
   return cursor.side === 'key' ? keyOffers(context, spot) : [];
 }
 
-function keyOffers(context: CursorContext, spot: Spot): Offer[] {
+function keyOffers(context: CursorContext, spot: Spot): CompletionOffer[] {
   const { cursor } = context;
   switch (spot.kind) {
     case 'meta':
@@ -80,14 +80,18 @@ function keyOffers(context: CursorContext, spot: Spot): Offer[] {
   }
 }
 
-function instanceSnippets(context: CursorContext, server: ServerSection, startsWithDash: boolean): Offer[] {
+function instanceSnippets(
+  context: CursorContext,
+  server: ServerSection,
+  startsWithDash: boolean,
+): CompletionOffer[] {
   return [
     ...instanceOffers(context, server, startsWithDash),
     ...specialInstanceOffers(context, server.name, startsWithDash),
   ];
 }
 
-function operatorOffers(context: CursorContext, objectType: KubernetesObjectType): Offer[] {
+function operatorOffers(context: CursorContext, objectType: KubernetesObjectType): CompletionOffer[] {
   const { cursor } = context;
   const spot = operatorSpot(cursor.path, objectType);
   if (spot?.kind === 'config') {
@@ -112,7 +116,7 @@ function configOffers(
   component: ConfigComponent,
   key: string,
   rootIndex: number,
-): Offer[] {
+): CompletionOffer[] {
   const { cursor } = context;
   // A list item in a configuration is always a value, even if `cursor.side` is `key`.
   const isItem = cursor.path.at(-1) === '[]';
@@ -138,7 +142,11 @@ function insertionAt({ cursor, text }: CursorContext): Insertion {
 }
 
 /** Returns the completion that replaces the word at the cursor with an offer, written as YAML or TOML. */
-function toCompletion(offer: Offer, context: CursorContext, { gap, indent }: Insertion): Completion {
+function toCompletion(
+  offer: CompletionOffer,
+  context: CursorContext,
+  { gap, indent }: Insertion,
+): Completion {
   const { cursor } = context;
   const text = gap + insertedText(offer, context).replaceAll('\n', `\n${indent}`);
   return completionOf(
@@ -148,7 +156,7 @@ function toCompletion(offer: Offer, context: CursorContext, { gap, indent }: Ins
 }
 
 /** Returns the text of an offer with the quotes that it needs and, for a key, with `:` or `=` after it. */
-function insertedText({ kind, text, isString }: Offer, { cursor }: CursorContext): string {
+function insertedText({ kind, text, isString }: CompletionOffer, { cursor }: CursorContext): string {
   // The user has typed a quote or a colon already, so only the name of the key is inserted.
   if (kind === 'key' && (cursor.quote !== '' || cursor.hasColon)) return text.replace(/:\n.*$/s, '');
   if (kind === 'snippet' || text.includes('\n')) return text;

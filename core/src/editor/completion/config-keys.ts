@@ -12,7 +12,7 @@ import { commonConfigKeys } from '../../input/schemas/config/usual-keys';
 import { type CursorContext, otherInstances } from '../context/context';
 import { formatMessage } from '../context/messages';
 import { labelKeyOffers, labelValueOffers, rankedLabelKeys } from './labels';
-import { choiceTabStop, type Offer } from './offer';
+import { type CompletionOffer, choiceTabStop } from './offer';
 
 /**
  * Returns the component's version if the files state one, or else the cluster's version. TiProxy is versioned
@@ -36,7 +36,7 @@ export function configKeyOffers(
   component: ConfigComponent,
   key: string,
   rootIndex: number,
-): Offer[] {
+): CompletionOffer[] {
   const { cursor } = context;
   if (key === labelsKeyOf(component))
     return labelKeyOffers(context).filter(({ label }) => !cursor.siblingKeys.includes(label));
@@ -74,10 +74,15 @@ function rankedKeys(component: ConfigComponent, version: string): readonly Confi
   });
 }
 
-function keyOffer(help: ConfigHelp, prefix: string, context: CursorContext, version: string): Offer {
+function keyOffer(
+  help: ConfigHelp,
+  prefix: string,
+  context: CursorContext,
+  version: string,
+): CompletionOffer {
   const { component, key } = help;
   const label = key.slice(prefix.length);
-  const offer: Offer = {
+  const offer: CompletionOffer = {
     label,
     kind: 'key',
     text: label,
@@ -88,7 +93,7 @@ function keyOffer(help: ConfigHelp, prefix: string, context: CursorContext, vers
 }
 
 /** Turns the offer of the labels key into a snippet with the labels that the other stores have. */
-function asLabelsSnippet(offer: Offer, context: CursorContext): Offer {
+function asLabelsSnippet(offer: CompletionOffer, context: CursorContext): CompletionOffer {
   // The snippet needs values to propose. If the cluster has no other instances, keep only the label keys that some
   // store already has.
   const keys = rankedLabelKeys(context).filter(
@@ -119,7 +124,7 @@ function detailOf(help: ConfigHelp, { language }: Pick<CursorContext, 'language'
 }
 
 /** Returns offers for the tables that contain the keys, for users who write nested keys instead of dotted ones. */
-function tableOffers(keys: readonly ConfigHelp[], prefix: string, context: CursorContext): Offer[] {
+function tableOffers(keys: readonly ConfigHelp[], prefix: string, context: CursorContext): CompletionOffer[] {
   const { cursor, language } = context;
   const keyCountByTable = new Map<string, number>();
   for (const { key } of keys) {
@@ -133,7 +138,7 @@ function tableOffers(keys: readonly ConfigHelp[], prefix: string, context: Curso
   return [...keyCountByTable]
     .filter(([name]) => !cursor.siblingKeys.includes(name) && (isInTableHeader || !name.includes('.')))
     .sort(([one], [other]) => (one < other ? -1 : 1))
-    .map(([name, count]): Offer => {
+    .map(([name, count]): CompletionOffer => {
       const detail = `${formatMessage('table', language)} · ${count}`;
       const text = cursor.isToml ? (isInTableHeader ? name : `[${prefix}${name}]\n`) : `${name}:\n  `;
       return { label: name, kind: 'snippet', text, detail };

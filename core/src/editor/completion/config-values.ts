@@ -11,7 +11,7 @@ import { formatMessage } from '../context/messages';
 import { configVersionOf, labelsKeyOf } from './config-keys';
 import { booleanOffers, defaultOffer } from './field-values';
 import { isolationOffers, labelKeysOfEveryStore, labelValueOffers, locationLabelOffers } from './labels';
-import { distinctOffers, type Offer, stringOffer, valueOffer } from './offer';
+import { type CompletionOffer, distinctOffers, stringOffer, valueOffer } from './offer';
 
 /**
  * Returns the values for `key`. The cursor's path lists the keys that enclose the cursor. `rootIndex` is the index in
@@ -22,7 +22,7 @@ export function configValueOffers(
   component: ConfigComponent,
   key: string,
   rootIndex: number,
-): Offer[] {
+): CompletionOffer[] {
   const labelsPrefix = `${labelsKeyOf(component)}.`;
   if (key.startsWith(labelsPrefix)) {
     const labelKey = key.slice(labelsPrefix.length);
@@ -62,7 +62,7 @@ function otherLabels(
 }
 
 /** Offers one more label inside the `location-labels` list, or the whole list if it has not been started. */
-function locationOffers(context: CursorContext): Offer[] {
+function locationOffers(context: CursorContext): CompletionOffer[] {
   const { cursor, language } = context;
   const isInList = cursor.path.at(-1) === '[]';
   if (isInList) return locationLabelOffers(context);
@@ -73,7 +73,7 @@ function locationOffers(context: CursorContext): Offer[] {
 }
 
 /** Offers a value as a string or as plain text, depending on the type of the key. */
-function typedValueOffer(text: string, { type }: ConfigHelp, detail?: string): Offer {
+function typedValueOffer(text: string, { type }: ConfigHelp, detail?: string): CompletionOffer {
   return (isWrittenAsString(type) ? stringOffer : valueOffer)(text, detail);
 }
 
@@ -84,7 +84,10 @@ function isWrittenAsString(type: ConfigType): boolean {
 }
 
 /** Offers the default of a key (`fallback`), unless the default is unknown, a list or a map. */
-function configDefaultOffers({ component, type, fallback }: ConfigHelp, context: CursorContext): Offer[] {
+function configDefaultOffers(
+  { component, type, fallback }: ConfigHelp,
+  context: CursorContext,
+): CompletionOffer[] {
   if (typeof fallback === 'object') return [];
   // PD rejects an integer for a float setting, so `.0` is appended.
   const needsPoint = component === 'pd' && type === 'float' && Number.isInteger(fallback);
@@ -99,7 +102,7 @@ const units: Readonly<Partial<Record<ConfigType, readonly string[]>>> = {
 };
 
 /** Offers the typed number with each unit that suits the key. */
-function offersWithUnits(help: ConfigHelp, typed: string): Offer[] {
+function offersWithUnits(help: ConfigHelp, typed: string): CompletionOffer[] {
   const number = /^\d+(?:\.\d+)?/.exec(typed)?.[0];
   if (number === undefined) return [];
   return (units[help.type] ?? []).map((unit) => typedValueOffer(`${number}${unit}`, help));
@@ -111,7 +114,7 @@ function offersFromCluster(
   component: ConfigComponent,
   key: string,
   help: ConfigHelp,
-): Offer[] {
+): CompletionOffer[] {
   if (context.cluster === undefined) return [];
   const usedValues = new Set<string>();
   for (const config of configMapsOf(context.cluster)) {

@@ -9,7 +9,7 @@ import type { ServerSection } from '../../input/schemas/tiup/field';
 import { type CursorContext, othersOnHost, valuesAtCursor } from '../context/context';
 import { formatMessage } from '../context/messages';
 import { fieldValuesInSection, instanceCountsBy } from './field-usage';
-import { type Offer, stringOffer } from './offer';
+import { type CompletionOffer, stringOffer } from './offer';
 import { defaultMainPort } from './ports';
 
 const dirFields = ['deploy_dir', 'data_dir', 'log_dir'];
@@ -56,7 +56,7 @@ function mainPortAtCursor(context: CursorContext, server: ServerSection): number
   return writtenPort > 0 ? writtenPort : defaultMainPort(server);
 }
 
-export function dirOffers(context: CursorContext, server: ServerSection, field: string): Offer[] {
+export function dirOffers(context: CursorContext, server: ServerSection, field: string): CompletionOffer[] {
   const host = valuesAtCursor(context).get('host') ?? '';
   const dirs = freeDirsFor(context, server, field, host, mainPortAtCursor(context, server));
   return dirs.slice(0, 8).map((dir) => stringOffer(dir, formatMessage('asNeighbours', context.language)));

@@ -2,13 +2,13 @@
 
 import { compareNatural, nextNumberedName } from '../../base/collections/natural';
 import { ltsReleases, newestLts } from '../../base/facts/versions';
-import type { Field, ServerSection } from '../../input/schemas/tiup/field';
+import type { ServerSection, TopologyField } from '../../input/schemas/tiup/field';
 import type { CursorContext } from '../context/context';
 import { formatMessage } from '../context/messages';
 import { dirOffers, isDirField } from './dirs';
 import { fieldValuesInSection, instanceCountsBy } from './field-usage';
 import { hostOffers } from './hosts';
-import { distinctOffers, type Offer, stringOffer, valueOffer } from './offer';
+import { type CompletionOffer, distinctOffers, stringOffer, valueOffer } from './offer';
 import { portOffers } from './ports';
 
 /** The known or typical values of each field. The default, if there is one, comes first. */
@@ -34,9 +34,9 @@ const typicalValues: Readonly<Record<string, readonly string[]>> = {
 export function fieldValueOffers(
   context: CursorContext,
   section: string,
-  field: Field,
+  field: TopologyField,
   server: ServerSection | undefined,
-): Offer[] {
+): CompletionOffer[] {
   if (field.type === 'bool') return booleanOffers(field.fallback === true, context);
   if (section === 'component_versions' && field.type === 'string') return versionOffers(context);
   if (server !== undefined) {
@@ -66,14 +66,17 @@ export function fieldValueOffers(
 export function defaultOffer(
   defaultValue: string | number | boolean | undefined,
   { language }: CursorContext,
-): Offer[] {
+): CompletionOffer[] {
   if (defaultValue === undefined || defaultValue === '') return [];
   const makeOffer = typeof defaultValue === 'string' ? stringOffer : valueOffer;
   return [makeOffer(String(defaultValue), formatMessage('defaultValue', language))];
 }
 
 /** Offers both booleans, with the one that differs from the default first. */
-export function booleanOffers(defaultValue: boolean, { language }: Pick<CursorContext, 'language'>): Offer[] {
+export function booleanOffers(
+  defaultValue: boolean,
+  { language }: Pick<CursorContext, 'language'>,
+): CompletionOffer[] {
   return [
     valueOffer(String(!defaultValue)),
     valueOffer(String(defaultValue), formatMessage('defaultValue', language)),
@@ -81,7 +84,11 @@ export function booleanOffers(defaultValue: boolean, { language }: Pick<CursorCo
 }
 
 /** Offers the values that the section's other instances have in a field, the commonest first. */
-function valuesOfOtherInstances(context: CursorContext, server: ServerSection, name: string): Offer[] {
+function valuesOfOtherInstances(
+  context: CursorContext,
+  server: ServerSection,
+  name: string,
+): CompletionOffer[] {
   const counts = instanceCountsBy(fieldValuesInSection(context, server, name), ({ text }) => text);
   const sorted = [...counts].sort((one, other) => other[1] - one[1] || compareNatural(one[0], other[0]));
   return sorted
@@ -90,14 +97,14 @@ function valuesOfOtherInstances(context: CursorContext, server: ServerSection, n
 }
 
 /** Offers the next name of a series, such as `pd-4` after `pd-1` to `pd-3`. */
-function nextNames(context: CursorContext, server: ServerSection, field: string): Offer[] {
+function nextNames(context: CursorContext, server: ServerSection, field: string): CompletionOffer[] {
   const text = nextNumberedName(fieldValuesInSection(context, server, field).map((value) => value.text));
   if (text === undefined) return [];
   return [stringOffer(text, formatMessage('next', context.language))];
 }
 
 /** Offers the cluster's version, and then the newest release of each long-term support line. */
-export function versionOffers({ cluster, language }: CursorContext): Offer[] {
+export function versionOffers({ cluster, language }: CursorContext): CompletionOffer[] {
   const statedVersion = cluster?.version.origin === 'default' ? undefined : cluster?.version.value;
   const clusterVersionOffers = statedVersion
     ? [stringOffer(statedVersion, formatMessage('clusterVersion', language))]

@@ -1,13 +1,13 @@
 /** Offers the sections and fields that TiUP defines in a topology and that are not yet present at the cursor. */
 import { translate } from '../../base/messages/message';
-import type { Field, ServerSection } from '../../input/schemas/tiup/field';
+import type { ServerSection, TopologyField } from '../../input/schemas/tiup/field';
 import { meaningOf } from '../../input/schemas/tiup/meanings';
 import { sectionMeaning } from '../../input/schemas/tiup/section-meanings';
 import { mapSections, metaKeys, serverSections } from '../../input/schemas/tiup/topology';
 import type { CursorContext } from '../context/context';
 import { formatMessage } from '../context/messages';
 import { instanceCountsByField } from './field-usage';
-import type { Offer } from './offer';
+import type { CompletionOffer } from './offer';
 
 /** The fields that instances commonly set. */
 const commonFields = new Set([
@@ -22,13 +22,13 @@ const commonFields = new Set([
 export function fieldOffers(
   context: CursorContext,
   section: string,
-  fields: readonly Field[],
+  fields: readonly TopologyField[],
   server: ServerSection | undefined,
-): Offer[] {
+): CompletionOffer[] {
   const { siblingKeys } = context.cursor;
   const missingFields = fields.filter(({ name, managed }) => managed !== true && !siblingKeys.includes(name));
   const instanceCounts = server === undefined ? undefined : instanceCountsByField(context, server);
-  const rank = ({ name, required, deprecated }: Field) => {
+  const rank = ({ name, required, deprecated }: TopologyField) => {
     if (deprecated === true) return -1;
     // The rank is the number of instances that set the field. An unused common field gets 0.5, so it comes after all
     // used fields.
@@ -42,7 +42,11 @@ export function fieldOffers(
   return sorted.map((field) => fieldOffer(field, section, context));
 }
 
-function fieldOffer(field: Field, section: string, { language, cursor }: CursorContext): Offer {
+function fieldOffer(
+  field: TopologyField,
+  section: string,
+  { language, cursor }: CursorContext,
+): CompletionOffer {
   const { name, fallback, derived, since, required, deprecated } = field;
   const startsNestedMap = isMapField(field) && !cursor.isFlow;
   const detail = [
@@ -66,7 +70,7 @@ function fieldOffer(field: Field, section: string, { language, cursor }: CursorC
 }
 
 /** Returns the name of a field's type as the user sees it. */
-function typeName({ type }: Field): string {
+function typeName({ type }: TopologyField): string {
   switch (type) {
     case 'ng-port':
       return 'port';
@@ -83,7 +87,7 @@ function typeName({ type }: Field): string {
   }
 }
 
-function isMapField({ type }: Field): boolean {
+function isMapField({ type }: TopologyField): boolean {
   return ['map', 'string-map', 'resource-control', 'remote-config'].includes(type);
 }
 
@@ -95,7 +99,7 @@ const sectionOrder = [
 ];
 
 /** Offers the sections that the topology lacks. A scale-out file is offered only server sections. */
-export function sectionOffers(context: CursorContext): Offer[] {
+export function sectionOffers(context: CursorContext): CompletionOffer[] {
   const isScaleOut = context.cluster?.kind === 'tiup-scale-out';
   const names = [
     ...(isScaleOut ? [] : mapSections.map(({ name }) => name)),
@@ -110,13 +114,13 @@ export function sectionOffers(context: CursorContext): Offer[] {
 }
 
 /** Offers the missing top-level keys of a `meta.yaml`, the file in which TiUP stores a deployed cluster. */
-export function metaOffers(context: CursorContext): Offer[] {
+export function metaOffers(context: CursorContext): CompletionOffer[] {
   return metaKeys
     .filter((name) => !context.cursor.siblingKeys.includes(name))
     .map((name) => ({ ...sectionOffer(name, context), text: name === 'topology' ? 'topology:\n  ' : name }));
 }
 
-function sectionOffer(name: string, { language }: CursorContext): Offer {
+function sectionOffer(name: string, { language }: CursorContext): CompletionOffer {
   const isInstanceList = serverSections.some((section) => section.name === name);
   const meaning = sectionMeaning(name);
   return {

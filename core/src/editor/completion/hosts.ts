@@ -6,7 +6,7 @@ import type { Instance } from '../../input/cluster/cluster';
 import type { ServerSection } from '../../input/schemas/tiup/field';
 import { type CursorContext, otherInstances } from '../context/context';
 import { formatMessage } from '../context/messages';
-import { type Offer, stringOffer } from './offer';
+import { type CompletionOffer, stringOffer } from './offer';
 
 export interface KnownHost {
   readonly host: string;
@@ -74,8 +74,8 @@ export function nextHost(context: CursorContext, server: ServerSection): string 
   return undefined;
 }
 
-export function hostOffers(context: CursorContext, server: ServerSection): Offer[] {
-  const knownOffers = knownHosts(context, server).map(({ host, roles }): Offer => {
+export function hostOffers(context: CursorContext, server: ServerSection): CompletionOffer[] {
+  const knownOffers = knownHosts(context, server).map(({ host, roles }): CompletionOffer => {
     const detail =
       roles.length === 0
         ? formatMessage('hostPlanned', context.language)

@@ -15,7 +15,7 @@ import { fieldValuesInSection, instanceCountsBy, isSetByMostInstances } from './
 import { knownHosts, nextHost } from './hosts';
 import { labelValuesFor } from './label-choices';
 import { locationLabelsOf, rankedLabelKeys } from './labels';
-import { choiceTabStop, escapeSnippet, type Offer, snippetOffer } from './offer';
+import { type CompletionOffer, choiceTabStop, escapeSnippet, snippetOffer } from './offer';
 import { defaultMainPort, portFields, takenPorts } from './ports';
 
 /** The maximum number of existing machines that get a snippet each. The completion of `host` lists the rest. */
@@ -26,7 +26,7 @@ export function instanceOffers(
   context: CursorContext,
   server: ServerSection,
   startsWithDash: boolean,
-): Offer[] {
+): CompletionOffer[] {
   const { language } = context;
   const existingHosts = knownHosts(context, server).slice(0, maxHosts);
   const labels = labelsOf(context, server);

@@ -6,7 +6,7 @@ import { rememberedOver } from '../../base/collections/remembered';
 import { type Instance, isTiKV, type Label } from '../../input/cluster/cluster';
 import { type CursorContext, otherInstances, valuesAtCursor } from '../context/context';
 import { formatMessage } from '../context/messages';
-import { type Offer, stringOffer } from './offer';
+import { type CompletionOffer, stringOffer } from './offer';
 
 /**
  * Returns the label keys with their store counts: first the keys of `location-labels` in their order, then all other
@@ -51,7 +51,7 @@ export function labelKeysOfEveryStore(context: CursorContext): readonly string[]
 }
 
 /** Offers keys for a map of labels, such as `server.labels`. */
-export function labelKeyOffers(context: CursorContext): Offer[] {
+export function labelKeyOffers(context: CursorContext): CompletionOffer[] {
   const levels = locationLabelsOf(context);
   return rankedLabelKeys(context).map(({ key, stores }) => {
     const level = levels.indexOf(key);
@@ -64,7 +64,7 @@ export function labelKeyOffers(context: CursorContext): Offer[] {
 }
 
 /** Offers the keys that `location-labels` does not list yet. */
-export function locationLabelOffers(context: CursorContext): Offer[] {
+export function locationLabelOffers(context: CursorContext): CompletionOffer[] {
   const { cursor, text } = context;
   const wordAtCursor = text.slice(cursor.from, cursor.to);
   const listedKeys = locationLabelsOf(context).filter((key) => key !== wordAtCursor);
@@ -76,7 +76,7 @@ export function locationLabelOffers(context: CursorContext): Offer[] {
 }
 
 /** Offers the keys of `location-labels` as values of `isolation-level`, from coarse to fine. */
-export function isolationOffers(context: CursorContext): Offer[] {
+export function isolationOffers(context: CursorContext): CompletionOffer[] {
   return locationLabelsOf(context).map((key, index) =>
     stringOffer(key, formatMessage('levelOf', context.language, { level: index + 1 })),
   );
@@ -108,7 +108,7 @@ export function labelValueOffers(
   context: CursorContext,
   key: string,
   ownLabels: ReadonlyMap<string, string>,
-): Offer[] {
+): CompletionOffer[] {
   const host = valuesAtCursor(context).get('host') ?? '';
   const candidates = [...instancesByLabelValue(otherInstances(context), key)].map(
     ([value, instances]): Candidate => {

@@ -6,7 +6,7 @@ import { formatIn, type Language, message, tr, verbatim } from '../../base/messa
 import { listOf } from '../../base/messages/punctuation';
 import { naturalByteFamily, printBytes } from '../../base/units/print';
 import { volumeLimitTexts } from '../../input/formats/plan/machine-types';
-import { type Offer, valueOffer } from './offer';
+import { type CompletionOffer, valueOffer } from './offer';
 
 const cloudNames = {
   aws: verbatim('AWS'),
@@ -25,7 +25,7 @@ const messages = {
   source: tr('Source: {source}, {date}'),
 };
 
-export function machineTypeOffers(language: Language): Offer[] {
+export function machineTypeOffers(language: Language): CompletionOffer[] {
   return allMachineTypes().map((type) => valueOffer(type.name, summaryOf(type, language)));
 }
 

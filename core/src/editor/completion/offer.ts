@@ -4,7 +4,7 @@ import { groupBy } from '../../base/collections/maps';
 import type { ConfigComponent } from '../../input/schemas/config/catalogue';
 
 /** A candidate for completion, before its range and its quoting are decided. */
-export interface Offer {
+export interface CompletionOffer {
   readonly label: string;
   readonly kind: 'key' | 'value' | 'snippet';
   /** The text to insert. The indentation of later lines is relative to the column of the first. */
@@ -22,7 +22,7 @@ export interface Offer {
 }
 
 /** An offer with the range of the file that it replaces. */
-export interface Completion extends Omit<Offer, 'text' | 'isString'> {
+export interface Completion extends Omit<CompletionOffer, 'text' | 'isString'> {
   /** The text that replaces the range from `from` to `to`. */
   readonly newText: string;
   readonly from: number;
@@ -36,29 +36,29 @@ export interface Completion extends Omit<Offer, 'text' | 'isString'> {
 
 /** Returns the completion that writes an offer's text over a range of the file. */
 export function completionOf(
-  { text, isString, detail = '', documentation = '', ...offer }: Offer,
+  { text, isString, detail = '', documentation = '', ...offer }: CompletionOffer,
   range: Pick<Completion, 'from' | 'to' | 'end'>,
 ): Completion {
   return { ...offer, ...range, newText: text, detail, documentation };
 }
 
 /** Offers a value that is written as it is, such as a number. */
-export function valueOffer(text: string, detail?: string): Offer {
+export function valueOffer(text: string, detail?: string): CompletionOffer {
   return { label: text, kind: 'value', text, detail };
 }
 
 /** Offers a string, which is quoted if necessary. */
-export function stringOffer(text: string, detail?: string): Offer {
+export function stringOffer(text: string, detail?: string): CompletionOffer {
   return { label: text, kind: 'value', text, isString: true, detail };
 }
 
 /** Offers text with tab stops. */
-export function snippetOffer(label: string, text: string, detail?: string): Offer {
+export function snippetOffer(label: string, text: string, detail?: string): CompletionOffer {
   return { label, kind: 'snippet', isSnippet: true, text, detail };
 }
 
 /** Returns the first offer for each label. */
-export function distinctOffers(offers: readonly Offer[]): Offer[] {
+export function distinctOffers(offers: readonly CompletionOffer[]): CompletionOffer[] {
   return [...groupBy(offers, ({ label }) => label).values()].map(([first]) => first);
 }
 

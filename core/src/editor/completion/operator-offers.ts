@@ -3,12 +3,12 @@
 import { translate } from '../../base/messages/message';
 import { kinds } from '../../input/schemas/operator/generated/schemas';
 import { operatorMeaning } from '../../input/schemas/operator/meanings';
-import { type Schema, schemaRow } from '../../input/schemas/operator/schema';
+import { type OpenApiSchema, schemaRow } from '../../input/schemas/operator/schema';
 import type { CursorContext } from '../context/context';
 import { formatMessage } from '../context/messages';
 import type { KubernetesObjectType } from '../context/operator-spot';
 import { booleanOffers, versionOffers } from './field-values';
-import { type Offer, stringOffer, valueOffer } from './offer';
+import { type CompletionOffer, stringOffer, valueOffer } from './offer';
 
 /** The common keys, the likeliest first. Other keys follow in alphabetical order. */
 const commonKeys = [
@@ -45,7 +45,7 @@ const keysOfFreeFormMaps: Readonly<Record<string, readonly string[]>> = {
   topology: topologyKeys,
 };
 
-export function schemaKeyOffers(context: CursorContext, schema: Schema): Offer[] {
+export function schemaKeyOffers(context: CursorContext, schema: OpenApiSchema): CompletionOffer[] {
   const { cursor, language } = context;
   const { path, siblingKeys } = cursor;
   const fields = Object.entries(schema.fields ?? {});
@@ -58,7 +58,7 @@ export function schemaKeyOffers(context: CursorContext, schema: Schema): Offer[]
     return commonKeys.includes(name) ? commonKeys.indexOf(name) : commonKeys.length;
   };
   names.sort((one, other) => rank(one) - rank(other) || (one < other ? -1 : 1));
-  return names.map((name): Offer => {
+  return names.map((name): CompletionOffer => {
     // A schema refers to the schema of a field by its row in a generated table.
     const row = schema.fields?.[name];
     const field = row === undefined ? undefined : schemaRow(row);
@@ -81,7 +81,7 @@ export function schemaKeyOffers(context: CursorContext, schema: Schema): Offer[]
 }
 
 /** Returns a key with the start of its value if that is a text block, a map or a list. Otherwise returns only the key. */
-function keyWithValueStart(name: string, field: Schema | undefined): string {
+function keyWithValueStart(name: string, field: OpenApiSchema | undefined): string {
   if (name === 'config' && field?.type !== 'object') return `${name}: |\n  `;
   if (field?.type === 'object' || name === 'metadata') return `${name}:\n  `;
   return field?.type === 'array' ? `${name}:\n  - ` : name;
@@ -100,7 +100,7 @@ const knownValues: Readonly<Record<string, readonly string[]>> = {
   effect: ['NoSchedule', 'PreferNoSchedule', 'NoExecute'],
 };
 
-export function schemaValueOffers(context: CursorContext, schema: Schema): Offer[] {
+export function schemaValueOffers(context: CursorContext, schema: OpenApiSchema): CompletionOffer[] {
   const { cursor, language } = context;
   const [name = ''] = cursor.path.slice(-1);
   if (name === 'version') return versionOffers(context);
@@ -123,7 +123,7 @@ export function schemaValueOffers(context: CursorContext, schema: Schema): Offer
 }
 
 /** Offers values for the top-level keys `apiVersion` and `kind`. */
-export function objectTypeOffers(key: string, objectType: KubernetesObjectType): Offer[] {
+export function objectTypeOffers(key: string, objectType: KubernetesObjectType): CompletionOffer[] {
   const { apiVersion } = objectType;
   const versionKindPairs = Object.keys(kinds).map((versionAndKind) => versionAndKind.split(' '));
   const pairsOfKind = versionKindPairs.filter(([, kind]) => kind === objectType.kind);
@@ -135,7 +135,7 @@ export function objectTypeOffers(key: string, objectType: KubernetesObjectType):
   );
 }
 
-function scalarOffer(word: string, detail?: string): Offer {
+function scalarOffer(word: string, detail?: string): CompletionOffer {
   const isNumber = /^-?\d+(?:\.\d+)?$/.test(word);
   return (isNumber ? valueOffer : stringOffer)(word, detail);
 }

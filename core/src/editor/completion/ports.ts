@@ -1,12 +1,12 @@
 /** Offers ports that no instance on the machine uses, explicitly or by default. */
 
 import { idOf, numberOf } from '../../input/formats/tiup/effective';
-import type { Field, ServerSection } from '../../input/schemas/tiup/field';
+import type { ServerSection, TopologyField } from '../../input/schemas/tiup/field';
 import { monitored } from '../../input/schemas/tiup/map-sections';
 import { defaultPorts } from '../../input/schemas/tiup/topology';
 import { type CursorContext, monitoredValues, othersOnHost, valuesAtCursor } from '../context/context';
 import { formatMessage } from '../context/messages';
-import { type Offer, valueOffer } from './offer';
+import { type CompletionOffer, valueOffer } from './offer';
 
 const maxPort = 65_535;
 /**
@@ -44,7 +44,7 @@ function smallestFreeShift(context: CursorContext, server: ServerSection, host: 
 }
 
 /** A field for a port. `fallback` is its default. */
-export interface PortField extends Field {
+export interface PortField extends TopologyField {
   readonly fallback: number;
 }
 
@@ -68,7 +68,11 @@ function isPortFree(port: number, defaultPort: number, taken: ReadonlyMap<number
 }
 
 /** Offers up to three free ports. If the instance's other ports are shifted, the port with the same shift comes first. */
-export function portOffers(context: CursorContext, server: ServerSection, field: Field): Offer[] {
+export function portOffers(
+  context: CursorContext,
+  server: ServerSection,
+  field: TopologyField,
+): CompletionOffer[] {
   const { fallback: defaultPort } = field;
   if (typeof defaultPort !== 'number') return [];
   const instanceValues = valuesAtCursor(context);

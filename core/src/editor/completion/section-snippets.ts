@@ -5,7 +5,7 @@
 import type { Language } from '../../base/messages/catalogues';
 import { type Template, tr, translate } from '../../base/messages/message';
 import type { CursorContext } from '../context/context';
-import { choiceTabStop, type Offer, snippetOffer } from './offer';
+import { type CompletionOffer, choiceTabStop, snippetOffer } from './offer';
 
 interface Snippet {
   readonly label: Template;
@@ -128,7 +128,7 @@ const specialInstanceTemplates: readonly Snippet[] = [
 ];
 
 /** Offers snippets for the sections that the file lacks. */
-export function sectionSnippets({ cursor, cluster, language }: CursorContext): Offer[] {
+export function sectionSnippets({ cursor, cluster, language }: CursorContext): CompletionOffer[] {
   const isScaleOut = cluster?.kind === 'tiup-scale-out';
   return sectionTemplates
     .filter(
@@ -142,7 +142,7 @@ export function specialInstanceOffers(
   { language }: CursorContext,
   section: string,
   startsWithDash: boolean,
-): Offer[] {
+): CompletionOffer[] {
   return specialInstanceTemplates
     .filter((snippet) => snippet.section === section)
     .map((snippet) =>
@@ -154,6 +154,6 @@ export function specialInstanceOffers(
     );
 }
 
-function toOffer({ label, detail }: Snippet, text: string, language: Language): Offer {
+function toOffer({ label, detail }: Snippet, text: string, language: Language): CompletionOffer {
   return snippetOffer(translate(label, language), text, translate(detail, language));
 }

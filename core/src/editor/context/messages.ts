@@ -1,5 +1,5 @@
 /** Holds the short texts that describe completion items. */
-import { type Arguments, type Language, render, tr } from '../../base/messages/message';
+import { type Language, type MessageArguments, render, tr } from '../../base/messages/message';
 
 const messages = {
   port: tr('default'),
@@ -32,7 +32,7 @@ const messages = {
 export function formatMessage(
   messageKey: keyof typeof messages,
   language: Language,
-  args: Arguments = {},
+  args: MessageArguments = {},
 ): string {
   return render({ template: messages[messageKey], args }, language);
 }

@@ -3,7 +3,7 @@
  * keys from the root, with `[]` for a list item.
  */
 import { type ConfigComponent, configComponents } from '../../input/schemas/config/catalogue';
-import { type Schema, schemaOf, schemaRow } from '../../input/schemas/operator/schema';
+import { type OpenApiSchema, schemaOf, schemaRow } from '../../input/schemas/operator/schema';
 
 /**
  * The type of a Kubernetes object. It is read from the raw text, so it is known even if the object does not parse yet.
@@ -40,7 +40,7 @@ export function isOperatorObjectSoFar(objectType: KubernetesObjectType): boolean
 
 /** What applies at a path: a schema of a CRD, or the configuration of a component. */
 export type OperatorSpot =
-  | { readonly kind: 'schema'; readonly schema: Schema }
+  | { readonly kind: 'schema'; readonly schema: OpenApiSchema }
   /** The path is inside a component's configuration, which begins at index `root` of the path. */
   | { readonly kind: 'config'; readonly component: ConfigComponent; readonly root: number };
 

@@ -5,7 +5,7 @@
 
 import { componentOfRole, componentOfSection } from '../../input/config/maps';
 import type { ConfigComponent } from '../../input/schemas/config/catalogue';
-import type { Field, ServerSection } from '../../input/schemas/tiup/field';
+import type { ServerSection, TopologyField } from '../../input/schemas/tiup/field';
 import { mapSections, objectFields, serverSections } from '../../input/schemas/tiup/topology';
 
 export type Spot =
@@ -19,14 +19,14 @@ export type Spot =
   | {
       readonly kind: 'fields';
       readonly section: string;
-      readonly fields: readonly Field[];
+      readonly fields: readonly TopologyField[];
       readonly server?: ServerSection;
     }
   /** The value of a known field. */
   | {
       readonly kind: 'value';
       readonly section: string;
-      readonly field: Field;
+      readonly field: TopologyField;
       readonly server?: ServerSection;
     }
   /** A position in a component's configuration, below the dotted `key`. The key is empty at the top level. */
@@ -50,7 +50,7 @@ export function tiupSpot(path: readonly string[], isMeta: boolean): Spot | undef
 /** Returns the spot that the steps in `rest` lead to, starting in a map with these fields. */
 function spotInFields(
   section: string,
-  fields: readonly Field[],
+  fields: readonly TopologyField[],
   rest: readonly string[],
   server?: ServerSection,
 ): Spot | undefined {

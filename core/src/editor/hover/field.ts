@@ -8,7 +8,7 @@ import { formatIn, translate } from '../../base/messages/message';
 import { holdsSecret } from '../../base/secrets/in-tree';
 import type { MapNode } from '../../base/text/tree/node';
 import { topologyOf } from '../../input/formats/tiup/of-cluster';
-import type { Field } from '../../input/schemas/tiup/field';
+import type { TopologyField } from '../../input/schemas/tiup/field';
 import { meaningOf } from '../../input/schemas/tiup/meanings';
 import { sectionMeaning } from '../../input/schemas/tiup/section-meanings';
 import { effectParagraphs } from '../context/effect-text';
@@ -19,7 +19,7 @@ import { derivedDefaultTexts, messages, mutabilityTexts } from './messages';
 export function fieldHover(
   context: HoverContext,
   section: string,
-  field: Field,
+  field: TopologyField,
   instanceMap: MapNode | undefined,
 ): string[] {
   const { language } = context;
@@ -64,7 +64,7 @@ export function sectionHover({ cluster, language }: HoverContext, section: strin
 }
 
 /** Returns short facts on a field, such as its default and whether it can be changed after the deployment. */
-function factsOf(field: Field, { language }: HoverContext): string[] {
+function factsOf(field: TopologyField, { language }: HoverContext): string[] {
   const format = formatIn(language);
   const { required, deprecated, managed, fallback, derived, mutability, since } = field;
   return [
@@ -81,7 +81,7 @@ function factsOf(field: Field, { language }: HoverContext): string[] {
 /** Returns the field's effective value on an instance, including TiUP's derived defaults. Secrets are omitted. */
 function effectiveValueText(
   context: HoverContext,
-  { name }: Field,
+  { name }: TopologyField,
   instanceMap: MapNode | undefined,
 ): string[] {
   const { cluster, language } = context;

@@ -1,7 +1,7 @@
 /** Holds the texts of hovers. */
 
 import { type Template, tr } from '../../base/messages/message';
-import type { Derivation, Mutability } from '../../input/schemas/tiup/field';
+import type { DerivedDefault, Mutability } from '../../input/schemas/tiup/field';
 
 /** The descriptions of whether a field can be changed with `tiup cluster edit-config`. */
 export const mutabilityTexts: Readonly<Record<Mutability, Template>> = {
@@ -12,7 +12,7 @@ export const mutabilityTexts: Readonly<Record<Mutability, Template>> = {
 };
 
 /** The descriptions of defaults that TiUP derives from other values. */
-export const derivedDefaultTexts: Readonly<Record<Derivation, Template>> = {
+export const derivedDefaultTexts: Readonly<Record<DerivedDefault, Template>> = {
   'global-ssh-port': tr('default: `global.ssh_port`'),
   'listen-host': tr('default: `global.listen_host`, otherwise `0.0.0.0` (`::` for an IPv6 host)'),
   'deploy-dir': tr('default: `<global.deploy_dir>/<component>-<port>`'),

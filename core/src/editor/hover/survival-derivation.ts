@@ -17,14 +17,14 @@ import { partName } from '../../model/results/names';
 import type { FailureResult, SurviveResult } from '../../model/results/results';
 
 /** The calculation behind an answer of `survive`, as lines for a hover. */
-export interface Derivation {
+export interface SurvivalDerivation {
   /** The sentences that describe the assumed placement of copies. */
   readonly placement: readonly string[];
   /** One failure, calculated step by step. Undefined if no failure loses a quorum, or if no formula applies. */
-  readonly example: Example | undefined;
+  readonly example: SurvivalExample | undefined;
 }
 
-export interface Example {
+export interface SurvivalExample {
   readonly domains: readonly string[];
   readonly steps: readonly string[];
 }
@@ -60,7 +60,11 @@ const messages = {
 const maxSteps = 12;
 
 /** Explains how `survive` calculated its result: the placement, and one example failure. */
-export function derivationOf(described: Description, result: SurviveResult, language: Language): Derivation {
+export function derivationOf(
+  described: Description,
+  result: SurviveResult,
+  language: Language,
+): SurvivalDerivation {
   const format = formatIn(language);
   if (result.levels.length === 0) return { placement: [], example: undefined };
   const model = survivalModels(described).main;

@@ -5,7 +5,7 @@ import type { Description } from '../../model/description/describe';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import type { Saving } from '../../model/results/proposal/saving';
 import type { Remedy } from '../../model/results/remedy';
-import type { Holding } from '../../model/results/size-result';
+import type { CapacityStatement } from '../../model/results/size-result';
 import type { Section } from '../../present/summary';
 
 export interface LensContext {
@@ -16,7 +16,7 @@ export interface LensContext {
   readonly today: string | undefined;
   /** True to leave out the figures that can take seconds. */
   readonly isQuick: boolean;
-  readonly holdings: readonly Holding[];
+  readonly holdings: readonly CapacityStatement[];
   readonly saving?: Saving | undefined;
   /** The recommended option, once it is known. */
   readonly option?: Remedy | undefined;
@@ -34,7 +34,7 @@ export interface LensFigure {
   /** True if the titles say which kind of node they count. */
   readonly namesNodes?: boolean;
   /** What a figure shows, if it needs no workload. */
-  readonly about?: Holding['of'] | 'fill' | 'memory';
+  readonly about?: CapacityStatement['of'] | 'fill' | 'memory';
   /** The id of the question for the value that the figure assumes or lacks. A click on the lens asks it. */
   readonly asks?: string | undefined;
   /** A short reason for the status `warning` or `failed`, shown after the section's key. Default: the title. Empty for none. */

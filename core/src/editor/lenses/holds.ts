@@ -10,7 +10,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { Component } from '../../model/results/resource';
-import type { Holding, Holds } from '../../model/results/size-result';
+import type { CapacityStatement, Holds } from '../../model/results/size-result';
 import { instancesOf } from '../../model/sizing/components';
 import { dataUnitOf } from '../../model/sizing/data-unit';
 import { roomSection } from '../../present/summaries/size/room';
@@ -31,8 +31,12 @@ export function hasSlowHoldings({ instances }: Cluster): boolean {
 }
 
 /** Returns what the nodes hold and serve, as plain data. */
-export function lensHoldings(cluster: Cluster, plan: Plan | undefined, language: Language): Holding[] {
-  return rendered<Holding[]>(holdingsOf(describeCluster(cluster, plan)), language);
+export function lensHoldings(
+  cluster: Cluster,
+  plan: Plan | undefined,
+  language: Language,
+): CapacityStatement[] {
+  return rendered<CapacityStatement[]>(holdingsOf(describeCluster(cluster, plan)), language);
 }
 
 /** Returns a few words on what TiKV holds. A very large cluster has none, because its verdict would wait. */

@@ -9,7 +9,7 @@ import { periodOf } from '../../answers/size/schedule/period';
 import type { Role } from '../../base/facts/roles';
 import { formatIn, type Language, render, tr } from '../../base/messages/message';
 import { absolute } from '../../base/text/tree/place';
-import type { Cluster, Instance, Section } from '../../input/cluster/cluster';
+import type { Cluster, FileSection, Instance } from '../../input/cluster/cluster';
 import { withMonitorPods } from '../../input/formats/operator/monitors';
 import type { Plan } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
@@ -26,7 +26,7 @@ import { waitFigures } from './waits';
 
 /** The lenses of one section. Their titles include the marks, such as ✓. */
 export interface SizeRow {
-  readonly section: Section;
+  readonly section: FileSection;
   readonly figures: readonly LensFigure[];
   /** The row's worst problem with its mark, shown on the line of the section's key. */
   readonly note?: { readonly status: 'warning' | 'failed'; readonly text: string };
@@ -72,14 +72,14 @@ export function sizeLenses(
 }
 
 /** Returns the nodes of a section. Stores that are only in a dump belong to the first section of their role. */
-export function nodesIn({ instances, sections }: Cluster, section: Section): Instance[] {
+export function nodesIn({ instances, sections }: Cluster, section: FileSection): Instance[] {
   // `sections` may not be in file order: a TidbCluster that joins another one can be written above it.
   const sectionsOfRole = sections
     .filter(({ role }) => role === section.role)
     .sort((one, other) => absolute(one.key).from - absolute(other.key).from);
   const nodesOfRole = instances.filter(({ role }) => role === section.role);
   if (sectionsOfRole.length === 1) return nodesOfRole;
-  const matchesByNameAndFile = (node: Instance, { name, key }: Section) =>
+  const matchesByNameAndFile = (node: Instance, { name, key }: FileSection) =>
     node.section === name && node.place.block.path === key.block.path;
   // One file can hold several TidbClusters, whose sections have the same name. A node belongs to the nearest such
   // section above it.
@@ -94,7 +94,7 @@ export function nodesIn({ instances, sections }: Cluster, section: Section): Ins
   return nodesOfRole.filter((node) => sectionOf(node) === section);
 }
 
-function rowsOf(context: LensContext, section: Section, nodes: readonly Instance[]): SizeRow[] {
+function rowsOf(context: LensContext, section: FileSection, nodes: readonly Instance[]): SizeRow[] {
   const unread = unreadForCounts(context.described.demand.subject.plan);
   if (unread !== undefined) {
     const { headline, short = headline } = headlineOf('unknown', ...unreadHeadlines(unread));

@@ -9,7 +9,7 @@ import { idsIn } from '../../model/results/absences';
 import type { SimulateResult } from '../../model/results/results';
 import { width } from '../../model/results/width';
 import { idsCutOff } from './cut-outcomes';
-import { type Outcome, type OutcomeState, outcomesOf } from './outcomes';
+import { type OutcomeState, outcomesOf, type ProcessOutcome } from './outcomes';
 
 /** The simulation outcome for one line of a file, which describes one instance or all Pods of a component. */
 export interface LineOutcome {
@@ -62,13 +62,13 @@ export function outcomeLines(
   step?: number,
 ): LineOutcome[] {
   const instanceOutcomes = outcomesOf(result, instances, language, step);
-  const byHead = new Map<Place, Outcome[]>();
+  const byHead = new Map<Place, ProcessOutcome[]>();
   for (const [index, { head }] of instances.entries())
     if (instanceOutcomes[index]) append(byHead, head, instanceOutcomes[index]);
   const entries = new Map(instances.map(({ head, place }) => [head, place]));
   const idsDownAtEnd = idsIn(result.absences, 'failed', Number.POSITIVE_INFINITY);
   const cutOffAtEnd = idsCutOff(result.absences);
-  const silentIdsOf = (outcomes: readonly Outcome[]) => {
+  const silentIdsOf = (outcomes: readonly ProcessOutcome[]) => {
     const ids = outcomes.map(({ id }) => id).filter((id) => idsDownAtEnd.has(id));
     return {
       down: ids.filter((id) => !cutOffAtEnd.has(id)),
@@ -99,7 +99,7 @@ export function shortenToFit(text: string, columns = maxColumns): string {
 
 /** Returns the outcome of a line. Several outcomes on one line are the Pods of a component. */
 function mergeOutcomes(
-  outcomes: readonly Outcome[],
+  outcomes: readonly ProcessOutcome[],
   language: Language,
 ): Omit<LineOutcome, 'head' | 'down' | 'cutOff'> {
   const [first, second] = outcomes;
@@ -122,7 +122,7 @@ function mergeOutcomes(
     .join('  \n');
   if (failedPods.length === count) return { state: 'failed', text: format(messages.allDown), detail };
   // A Pod's name begins with that of its cluster, which the file already says.
-  const named = (pods: readonly Outcome[]) => {
+  const named = (pods: readonly ProcessOutcome[]) => {
     const names = pods.map(({ id }) => /[^-]+-\d+$/.exec(id)?.[0] ?? id).join(punctuation(language).comma);
     return {
       pods: pods.length > maxNamedPods || width(names) > maxColumns ? format(messages.several) : names,

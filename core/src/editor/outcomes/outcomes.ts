@@ -37,7 +37,7 @@ import { writeEffectOn } from './write-marks';
 export type OutcomeState = 'failed' | 'filling' | 'full' | 'grows' | 'same' | 'met';
 
 /** The outcome of a simulation for one process, in a few words for its line in the file. */
-export interface Outcome extends Pick<CutOutcome, 'cut'> {
+export interface ProcessOutcome extends Pick<CutOutcome, 'cut'> {
   readonly id: string;
   readonly state: OutcomeState;
   /** Parts separated by ` · `, the most important first. Empty if there is nothing to report. */
@@ -95,7 +95,7 @@ export function outcomesOf(
   instances: readonly Instance[],
   language: Language,
   step = run.steps.length - 1,
-): Outcome[] {
+): ProcessOutcome[] {
   const result = untilStep(run, step);
   const knowsDisks = hasKnownDisks(result);
   const hasRepairWarning = markOf(run, 'repair') !== undefined;
@@ -126,7 +126,7 @@ export function outcomesOf(
   const losesBucket = result.absences.some(({ id }) => id === bucketPath);
   const nonStoreOutcome = nonStoreOutcomes(instances, result, format);
   const behindCut = cutOutcomes(result, format);
-  return instances.map((instance): Outcome => {
+  return instances.map((instance): ProcessOutcome => {
     const { id } = instance;
     const store = stores.get(id);
     const absence = absenceOutcome(absencesById.get(id) ?? [], language, result === run);
@@ -181,8 +181,8 @@ function nonStoreOutcomes(
   instances: readonly Instance[],
   { absences, perhapsFailed, companions }: MarkedRun,
   format: Format,
-): (instance: Instance) => Outcome {
-  const toOutcome = (id: string, state: OutcomeState, text: string): Outcome => {
+): (instance: Instance) => ProcessOutcome {
+  const toOutcome = (id: string, state: OutcomeState, text: string): ProcessOutcome => {
     return { id, state, text, detail: text === '' ? format(messages.serves) : text };
   };
   const possiblyDownIds = new Set(perhapsFailed);

@@ -4,7 +4,7 @@ import { majority } from '../../base/facts/majority';
 import { type Role, roleName } from '../../base/facts/roles';
 import { type Format, formatIn, type Language, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
-import type { Cluster, Instance, Section } from '../../input/cluster/cluster';
+import type { Cluster, FileSection, Instance } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 import { idsIn } from '../../model/results/absences';
@@ -18,12 +18,12 @@ import { shareWithoutQuorumAtEnd } from '../../present/summaries/simulate/block-
 import { tiflashNodeNames } from '../../present/summaries/simulate/tiflash';
 import { worstBudget } from '../lenses/budgets';
 import { nodesIn } from '../lenses/size';
-import { type Outcome, outcomesOf } from './outcomes';
+import { outcomesOf, type ProcessOutcome } from './outcomes';
 import { type MarkedRun, untilStep } from './until-step';
 
 /** The lenses of one section. The first has the mark, if there is trouble. */
 export interface SectionOutcome {
-  readonly section: Section;
+  readonly section: FileSection;
   readonly titles: readonly string[];
 }
 
@@ -48,7 +48,7 @@ interface Part {
   readonly status?: OutcomeStatus | undefined;
 }
 
-type Node = Instance & { readonly outcome: Outcome };
+type Node = Instance & { readonly outcome: ProcessOutcome };
 
 /** What the parts of all rows are made from. `now` is the run until the step. */
 interface Moment {
@@ -114,7 +114,7 @@ function isRunning({ outcome }: Node): boolean {
 }
 
 /** A running node with an amber or red hint gives its section a warning. */
-function troubleOf({ state, isInDoubt }: Outcome): OutcomeStatus {
+function troubleOf({ state, isInDoubt }: ProcessOutcome): OutcomeStatus {
   return (state === 'filling' || state === 'full') && !isInDoubt ? 'warning' : 'ok';
 }
 

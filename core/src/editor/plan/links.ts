@@ -14,7 +14,7 @@ import { endNames } from '../../model/network/link-names';
 import { endNamed, type Link } from '../../model/network/links';
 import type { Network } from '../../model/network/network';
 import type { Site } from '../../model/network/sites';
-import { choiceTabStop, type Offer, snippetOffer } from '../completion/offer';
+import { type CompletionOffer, choiceTabStop, snippetOffer } from '../completion/offer';
 import { containsOffset } from '../context/path-at';
 import type { Cursor } from '../cursor/cursor';
 
@@ -30,7 +30,12 @@ const messages = {
 };
 
 /** Offers the cluster's sites where the cursor expects one, and a whole entry where a link may begin. */
-export function siteOffers(text: string, cursor: Cursor, cluster: Cluster, language: Language): Offer[] {
+export function siteOffers(
+  text: string,
+  cursor: Cursor,
+  cluster: Cluster,
+  language: Language,
+): CompletionOffer[] {
   const path = cursor.path.join('.');
   const wantsSite =
     path === 'network.links.[].between.[]' || (path === 'workload.zone' && cursor.side === 'value');

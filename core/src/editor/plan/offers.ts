@@ -13,10 +13,10 @@ import { advisedMachine } from '../../input/formats/plan/advised-machine';
 import { machineTypeOffers } from '../completion/machine-types';
 import {
   type Completion,
+  type CompletionOffer,
   choiceTabStop,
   completionOf,
   escapeSnippet,
-  type Offer,
   snippetOffer,
   valueOffer,
 } from '../completion/offer';
@@ -60,7 +60,7 @@ export function planOffers(
   return [...fromCluster, ...remaining.filter(({ label }) => !offeredLabels.has(label))];
 }
 
-function offersAt(cursor: Cursor, cluster: Cluster | undefined, language: Language): Offer[] {
+function offersAt(cursor: Cursor, cluster: Cluster | undefined, language: Language): CompletionOffer[] {
   // `path` lists the keys that enclose the cursor. `siblingKeys` are the keys already in the cursor's map.
   const { path, side, siblingKeys } = cursor;
   const [section, name, key] = path;
@@ -93,14 +93,14 @@ function offersAt(cursor: Cursor, cluster: Cluster | undefined, language: Langua
 }
 
 /** Offers a snippet for each section, with its typical keys. */
-function sectionOffers(cluster: Cluster | undefined, language: Language): Offer[] {
+function sectionOffers(cluster: Cluster | undefined, language: Language): CompletionOffer[] {
   const levels =
     cluster === undefined ? ['zone', 'host'] : levelOffers(cluster, language).map(({ label }) => label);
   const roles = databaseRoles.filter((role) => cluster === undefined || countOf(cluster, role) > 0);
   const snippet = (
     section: 'workload' | 'objectives' | 'hardware' | 'prices',
     lines: readonly string[],
-  ): Offer =>
+  ): CompletionOffer =>
     snippetOffer(
       `${section} …`,
       [`${section}:`, ...lines.map((line) => `  ${line}`)].join('\n'),
@@ -123,7 +123,7 @@ function sectionOffers(cluster: Cluster | undefined, language: Language): Offer[
 }
 
 /** Offers a `hosts` snippet with a label to fill in for each machine whose location is unknown. */
-function hostsSnippetOffers(cluster: Cluster | undefined, language: Language): Offer[] {
+function hostsSnippetOffers(cluster: Cluster | undefined, language: Language): CompletionOffer[] {
   const [coarsestLabel] = cluster?.replication.locationLabels.value ?? [];
   if (cluster === undefined || coarsestLabel === undefined || isMachineLevel(coarsestLabel)) return [];
   const locations = instanceLocations(cluster);
@@ -146,10 +146,10 @@ function hardwareOffers(
   { path, side, siblingKeys }: Cursor,
   cluster: Cluster | undefined,
   language: Language,
-): Offer[] {
+): CompletionOffer[] {
   const [, name, key] = path;
   if (name === undefined && side === 'key') {
-    return databaseRoles.flatMap((role): Offer[] => {
+    return databaseRoles.flatMap((role): CompletionOffer[] => {
       const count = cluster === undefined ? 0 : countOf(cluster, role);
       if (count === 0 || siblingKeys.includes(role)) return [];
       return [
@@ -175,9 +175,9 @@ function hardwareOffers(
 }
 
 /** Offers the failure levels for `objectives.survive` and `objectives.rebuild`, from coarse to fine. */
-function levelOffers(cluster: Cluster, language: Language): Offer[] {
+function levelOffers(cluster: Cluster, language: Language): CompletionOffer[] {
   const levels = cluster.replication.locationLabels.value.filter((level) => !isMachineLevel(level));
-  const labelLevels = levels.map((level): Offer => {
+  const labelLevels = levels.map((level): CompletionOffer => {
     const count = labelValueOffersOf(cluster, level).length;
     return valueOffer(level, formatIn(language)(messages.domains, { count }));
   });
@@ -185,7 +185,7 @@ function levelOffers(cluster: Cluster, language: Language): Offer[] {
 }
 
 /** Offers the values that the cluster's instances have for a label. */
-function labelValueOffersOf({ instances }: Cluster, key: string): Offer[] {
+function labelValueOffersOf({ instances }: Cluster, key: string): CompletionOffer[] {
   const values = instances.flatMap(({ labels }) =>
     labels.flatMap((label) => (label.key === key && label.value !== '' ? [label.value] : [])),
   );
@@ -196,7 +196,7 @@ function labelValueOffersOf({ instances }: Cluster, key: string): Offer[] {
   }));
 }
 
-function hostOffers({ instances }: Cluster): Offer[] {
+function hostOffers({ instances }: Cluster): CompletionOffer[] {
   const rolesByHost = new Map<string, Set<string>>();
   for (const { host, role } of instances) {
     if (host !== undefined) rolesByHost.set(host.value, (rolesByHost.get(host.value) ?? new Set()).add(role));

@@ -1,6 +1,6 @@
 import { majority } from '../../base/facts/majority';
 import type { RandomStream } from '../../base/random';
-import { type ElectionTimes, simulateTrials, type Trial } from './distribution';
+import { type ElectionTimes, type ElectionTrial, simulateTrials } from './distribution';
 import type { ComebackQuestion } from './questions';
 import { RegionGroup } from './region-group';
 
@@ -17,7 +17,7 @@ export function comebackTimes(question: ComebackQuestion): ElectionTimes {
  * Simulates one Region and returns the time from the first restart until a leader can serve, or 0 if the quorum was
  * never lost. Clients keep sending requests, so no peer hibernates. TiKV's own start-up time is not included.
  */
-function simulateComeback(question: ComebackQuestion, random: RandomStream): Trial {
+function simulateComeback(question: ComebackQuestion, random: RandomStream): ElectionTrial {
   const { voters, survivors, returning = 1, settings } = question;
   if (survivors >= majority(voters)) return { ms: 0, events: 0 };
   if (survivors + returning < majority(voters)) return { ms: Number.POSITIVE_INFINITY, events: 0 };

@@ -4,7 +4,7 @@ import { type RandomStream, randomStream } from '../../base/random';
 import { stratifiedStreams } from './even-streams';
 
 /** The result of simulating one Region. */
-export interface Trial {
+export interface ElectionTrial {
   /** The time until the Region serves again. Infinite if it never does. */
   readonly ms: number;
   /** The cost of the trial: the number of ticks and delivered messages. */
@@ -25,7 +25,7 @@ export interface ElectionTimes {
 /** A kind of Region: its share of all Regions, from 0 to 1, and a function that simulates one of them. */
 export interface RegionKind {
   readonly share: number;
-  readonly run: (random: RandomStream) => Trial;
+  readonly run: (random: RandomStream) => ElectionTrial;
 }
 
 /**

@@ -1,6 +1,6 @@
 /**
  * Finds how long Regions have no leader: from a precomputed table for default settings, otherwise by running the Raft
- * engine. A `Question` with the field `how` describes a failure of stores. One without it describes their restart.
+ * engine. An `ElectionQuestion` with the field `how` describes a failure of stores. One without it describes their restart.
  */
 
 import { type RaftstoreSettings, raftstoreDefaults } from '../raft/tikv/settings';
@@ -8,7 +8,7 @@ import { comebackTimes } from './comeback';
 import { type ElectionTimes, timesFromSamples } from './distribution';
 import { failoverTimes } from './failover';
 import { defaultTimes } from './generated/default-times';
-import { type FailoverQuestion, isSilent, type Question } from './questions';
+import { type ElectionQuestion, type FailoverQuestion, isSilent } from './questions';
 
 /** The default settings of the newest TiKV. An empty version means the newest. */
 const defaultSettings = raftstoreDefaults('');
@@ -23,7 +23,7 @@ const timesCache = new Map<string, ElectionTimes>();
 const maxCacheSize = 64;
 
 /** Returns the times in ms until Regions serve again after stores fail or return. Caches the results. */
-export function electionTimes(question: Question): ElectionTimes {
+export function electionTimes(question: ElectionQuestion): ElectionTimes {
   const key = questionKey(question);
   const cachedTimes = timesCache.get(key);
   if (cachedTimes !== undefined) return cachedTimes;
@@ -39,7 +39,7 @@ export function electionTimes(question: Question): ElectionTimes {
 }
 
 /** Returns the key of a question in the cache and in the table. It names only the settings that differ from the defaults. */
-export function questionKey(question: Question): string {
+export function questionKey(question: ElectionQuestion): string {
   const { settings, voters, survivors } = question;
   const eventKey =
     'how' in question
@@ -63,6 +63,6 @@ function lossKey({ how, hang, settings }: FailoverQuestion): string {
 }
 
 /** Answers a question by simulating Raft groups, without the table or the cache. */
-export function simulateElections(question: Question): ElectionTimes {
+export function simulateElections(question: ElectionQuestion): ElectionTimes {
   return 'how' in question ? failoverTimes(question) : comebackTimes(question);
 }

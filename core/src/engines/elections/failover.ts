@@ -1,6 +1,6 @@
 import { majority } from '../../base/facts/majority';
 import type { RandomStream } from '../../base/random';
-import { type ElectionTimes, simulateTrials, type Trial } from './distribution';
+import { type ElectionTimes, type ElectionTrial, simulateTrials } from './distribution';
 import { type FailoverQuestion, lossNoticeRangeMs } from './questions';
 import { type MessageListener, RegionGroup } from './region-group';
 
@@ -38,7 +38,7 @@ export function simulateFailover(
   failover: Failover,
   random: RandomStream,
   listener?: MessageListener,
-): Trial {
+): ElectionTrial {
   const { voters, survivors, settings, how, hang } = failover;
   if (survivors < majority(voters)) return { ms: Number.POSITIVE_INFINITY, events: 0 };
   const group = new RegionGroup(voters, settings, random, failover.latencyMs);

@@ -12,7 +12,7 @@ import type { HangTimers } from './hang';
  * - `hang`: the raftstore is stuck, but pings are answered. Hibernating Regions are woken by requests and by PD.
  * - `deaf`: the stores can send but not receive. A leader's heartbeats prevent elections until it steps down.
  */
-export type Loss = 'crash' | 'silence' | 'power' | 'pause' | 'hang' | 'deaf';
+export type StoreFailure = 'crash' | 'silence' | 'power' | 'pause' | 'hang' | 'deaf';
 
 /** A failure in which Regions lose the store of their leader. */
 export interface FailoverQuestion {
@@ -20,7 +20,7 @@ export interface FailoverQuestion {
   readonly voters: number;
   /** The number of voters that keep running. Other stores may fail together with the leader's. */
   readonly survivors: number;
-  readonly how: Loss;
+  readonly how: StoreFailure;
   /** The timers of a `hang`. If undefined, a hibernating Region wakes only by TiKV's periodic check for stale peers. */
   readonly hang?: HangTimers | undefined;
   /**
@@ -44,10 +44,10 @@ export interface ComebackQuestion {
   readonly isPowerCut?: boolean;
 }
 
-export type Question = FailoverQuestion | ComebackQuestion;
+export type ElectionQuestion = FailoverQuestion | ComebackQuestion;
 
 /** Returns true if a failure of this kind shows only through unanswered pings. */
-export function isSilent(how: Loss): boolean {
+export function isSilent(how: StoreFailure): boolean {
   return how !== 'crash' && how !== 'hang';
 }
 
@@ -58,7 +58,7 @@ export function isSilent(how: Loss): boolean {
  * Source: tikv/tikv src/server/config.rs.
  */
 export function lossNoticeRangeMs(
-  how: Loss,
+  how: StoreFailure,
   { keepaliveMs, keepaliveTimeoutMs }: Keepalive,
 ): readonly [number, number] {
   if (isSilent(how)) return [keepaliveTimeoutMs, keepaliveMs + keepaliveTimeoutMs];

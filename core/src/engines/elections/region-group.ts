@@ -3,9 +3,9 @@ import { propose } from '../raft/commands';
 import { createNode } from '../raft/create';
 import { MemoryStorage } from '../raft/log/memory-storage';
 import { configurationOf } from '../raft/membership/configuration';
-import type { Message } from '../raft/message';
+import type { RaftMessage } from '../raft/message';
 import { advance, hasReady, takeReady } from '../raft/ready';
-import type { Settings } from '../raft/settings';
+import type { RaftSettings } from '../raft/settings';
 import { campaign } from '../raft/tick';
 import { type ExtraMessage, TikvPeer } from '../raft/tikv/peer';
 import { type RaftstoreSettings, raftEngineSettings } from '../raft/tikv/settings';
@@ -17,7 +17,7 @@ const hopsToSettle = 10;
 /** The limit on simulated events. An election stays far below it, unless a tick is shorter than a message's latency. */
 const maxEvents = 20_000;
 
-export type MessageListener = (message: Message, ms: number) => void;
+export type MessageListener = (message: RaftMessage, ms: number) => void;
 
 /** The peer on a store whose process is running. */
 interface RunningPeer {
@@ -60,8 +60,8 @@ export class RegionGroup {
   private confirmed = { index: 0, term: 0 };
   /** The leader's id in each term. */
   private readonly leaders = new Map<number, number>();
-  private readonly raftSettings: Settings;
-  private onSend: ((message: Message) => void) | undefined;
+  private readonly raftSettings: RaftSettings;
+  private onSend: ((message: RaftMessage) => void) | undefined;
 
   /**
    * Creates a group on the stores with the ids 1 to `voters`. The stores have run for a long time, so their ticks are
@@ -305,7 +305,7 @@ export class RegionGroup {
       this.confirmed = { index: log.committed, term: log.termAt(log.committed) };
   }
 
-  private send(message: Message): void {
+  private send(message: RaftMessage): void {
     this.onSend?.(message);
     const running = this.runningPeers.get(message.to);
     if (running !== undefined && !this.deafStores.has(running.id))

@@ -4,20 +4,20 @@
  */
 
 /** One number if the value is certain, otherwise one number for each sample. NaN means unknown. */
-export type Column = number | Float64Array;
+export type SampleColumn = number | Float64Array;
 
 /** Returns the value of a column in one sample. */
-export function sampleOf(column: Column, index: number): number {
+export function sampleOf(column: SampleColumn, index: number): number {
   return typeof column === 'number' ? column : (column[index] ?? Number.NaN);
 }
 
 /** Turns a function of one number into a function of a column. */
-function unary(apply: (value: number) => number): (a: Column) => Column {
+function unary(apply: (value: number) => number): (a: SampleColumn) => SampleColumn {
   return (a) => (typeof a === 'number' ? apply(a) : a.map(apply));
 }
 
 /** Turns a function of two numbers into a function of two columns. */
-function binary(apply: (a: number, b: number) => number): (a: Column, b: Column) => Column {
+function binary(apply: (a: number, b: number) => number): (a: SampleColumn, b: SampleColumn) => SampleColumn {
   return (a, b) => {
     const samples = typeof a === 'number' ? b : a;
     // `samples` is a number only if both operands are certain.
@@ -40,7 +40,7 @@ function calculate(operator: ArithmeticOperator, a: number, b: number): number {
  * Returns an arithmetic operator on columns. It has its own loops instead of using `binary`, because a callback for
  * each sample costs several times the arithmetic.
  */
-function arithmetic(operator: ArithmeticOperator): (a: Column, b: Column) => Column {
+function arithmetic(operator: ArithmeticOperator): (a: SampleColumn, b: SampleColumn) => SampleColumn {
   return (a, b) => {
     const samples = typeof a === 'number' ? b : a;
     if (typeof samples === 'number') return calculate(operator, sampleOf(a, 0), samples);
@@ -66,7 +66,9 @@ function calculateInPlace(
 }
 
 /** Returns an operator that gives 1 if the comparison holds, 0 if not, and NaN if an operand is unknown. */
-function comparison(holds: (a: number, b: number) => boolean): (a: Column, b: Column) => Column {
+function comparison(
+  holds: (a: number, b: number) => boolean,
+): (a: SampleColumn, b: SampleColumn) => SampleColumn {
   return binary((a, b) => (Number.isNaN(a + b) ? Number.NaN : Number(holds(a, b))));
 }
 
@@ -81,8 +83,8 @@ const tolerance = 1e-12;
 
 /** The functions that a formula may call. */
 export const columnFunctions = {
-  min: (...columns: Column[]) => columns.reduce(binary(Math.min)),
-  max: (...columns: Column[]) => columns.reduce(binary(Math.max)),
+  min: (...columns: SampleColumn[]) => columns.reduce(binary(Math.min)),
+  max: (...columns: SampleColumn[]) => columns.reduce(binary(Math.max)),
   // Adding 0 turns a negative zero into 0.
   ceil: unary((value) => Math.ceil(value - Math.abs(value) * tolerance) + 0),
   floor: unary((value) => Math.floor(value + Math.abs(value) * tolerance) + 0),
@@ -101,14 +103,14 @@ export const columnOperators = {
   divide: arithmetic('/'),
   pow: binary((a, b) => a ** b),
   unaryMinus: unary((value) => -value),
-  unaryPlus: (a: Column) => a,
+  unaryPlus: (a: SampleColumn) => a,
   smaller: comparison((a, b) => a < b),
   smallerEq: comparison((a, b) => a <= b),
   larger: comparison((a, b) => a > b),
   largerEq: comparison((a, b) => a >= b),
   equal: comparison((a, b) => a === b),
   unequal: comparison((a, b) => a !== b),
-  choose: (test: Column, yes: Column, no: Column): Column =>
+  choose: (test: SampleColumn, yes: SampleColumn, no: SampleColumn): SampleColumn =>
     typeof test === 'number'
       ? pickBranch(test, yes, no)
       : test.map((holds, i) => pickBranch(holds, sampleOf(yes, i), sampleOf(no, i))),

@@ -6,7 +6,7 @@
  * operand: a quantity or a name.
  */
 import type { FunctionNode, MathNode } from 'mathjs/number';
-import type { Arguments, Template } from '../../base/messages/message';
+import type { MessageArguments, Template } from '../../base/messages/message';
 import {
   combineExponents,
   dimensionless,
@@ -156,7 +156,7 @@ function failureAt(
   node: MathNode,
   { operands }: Context,
   template: Template,
-  args: Arguments = {},
+  args: MessageArguments = {},
 ): DimensionResult {
   const spannedOperands = node
     .filter(mathjs().isSymbolNode)

@@ -7,7 +7,7 @@
 import type { MathNode } from 'mathjs/number';
 import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
-import type { Column } from './columns';
+import type { SampleColumn } from './columns';
 import { mathjs } from './mathjs';
 import { type Operand, type SymbolicFormula, withSymbols } from './operands';
 import { type FormulaProblem, formulaProblem, messages } from './problem';
@@ -21,7 +21,7 @@ export interface Expression {
   /** The syntax tree. Undefined if the expression is a single operand, so that most constants do not need mathjs. */
   readonly tree: MathNode | undefined;
   /** Returns the value in bytes, seconds, cores and US dollars. Returns NaN after a division by zero or a NaN operand. */
-  readonly evaluate: (columnOf: (name: string) => Column) => Column;
+  readonly evaluate: (columnOf: (name: string) => SampleColumn) => SampleColumn;
 }
 
 export type ExpressionResult =
@@ -86,10 +86,10 @@ function compile(tree: MathNode, operands: Expression['operands']): Expression {
   // Each number of samples has its own entry, because sizing alternates between ranges and a few sampled futures.
   const lastCalls = new Map<
     number,
-    { readonly scope: ReadonlyMap<string, Column>; readonly result: Column }
+    { readonly scope: ReadonlyMap<string, SampleColumn>; readonly result: SampleColumn }
   >();
   const evaluate: Expression['evaluate'] = (columnOf) => {
-    const scope = new Map<string, Column>();
+    const scope = new Map<string, SampleColumn>();
     let samples = 1;
     for (const [symbol, operand] of operands) {
       const column = operandColumn(operand, columnOf);
@@ -98,19 +98,22 @@ function compile(tree: MathNode, operands: Expression['operands']): Expression {
     }
     const lastCall = lastCalls.get(samples);
     if (lastCall !== undefined && isSameScope(scope, lastCall.scope)) return lastCall.result;
-    const result: Column = code.evaluate(scope);
+    const result: SampleColumn = code.evaluate(scope);
     lastCalls.set(samples, { scope, result });
     return result;
   };
   return { operands, tree, evaluate };
 }
 
-function isSameScope(one: ReadonlyMap<string, Column>, other: ReadonlyMap<string, Column>): boolean {
+function isSameScope(
+  one: ReadonlyMap<string, SampleColumn>,
+  other: ReadonlyMap<string, SampleColumn>,
+): boolean {
   for (const [symbol, column] of one) if (!Object.is(column, other.get(symbol))) return false;
   return true;
 }
 
-function operandColumn(operand: Operand, columnOf: (name: string) => Column): Column {
+function operandColumn(operand: Operand, columnOf: (name: string) => SampleColumn): SampleColumn {
   return 'name' in operand ? columnOf(operand.name) : operand.value;
 }
 

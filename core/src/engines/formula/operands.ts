@@ -7,10 +7,10 @@ import { dimensionless, type Exponents } from '../../base/units/dimension';
 import { numberPattern, scaleExactly } from '../../base/units/exact';
 import { type Unit, units } from '../../base/units/unit';
 import { functionNames } from './columns';
-import { type FormulaProblem, formulaProblem, messages, type Span } from './problem';
+import { type ExpressionSpan, type FormulaProblem, formulaProblem, messages } from './problem';
 
 /** Either a quantity or the name of a formula or input. Quantities use the base units bytes, seconds, cores and USD. */
-export type Operand = Span &
+export type Operand = ExpressionSpan &
   ({ readonly value: number; readonly exponents: Exponents } | { readonly name: string });
 
 /** A formula whose operands are replaced with symbols. */
@@ -19,7 +19,7 @@ export interface SymbolicFormula {
   readonly text: string;
   readonly operands: ReadonlyMap<string, Operand>;
   /** For each character of `text`, the matching span in the original formula. */
-  readonly origins: readonly Span[];
+  readonly origins: readonly ExpressionSpan[];
 }
 
 const letter = 'A-Za-zµμ_';
@@ -38,7 +38,7 @@ const noUnit: Unit = { exponents: dimensionless, numerator: 1n, denominator: 1n 
 /** Returns the formula with symbols, or a problem at the first character or function that is not allowed. */
 export function withSymbols(formulaText: string): SymbolicFormula | FormulaProblem {
   const operands = new Map<string, Operand>();
-  const origins: Span[] = [];
+  const origins: ExpressionSpan[] = [];
   const functions = functionNames.join(', ');
   let text = '';
   for (const { 0: token, index: from, groups = {} } of formulaText.matchAll(tokenPattern)) {
@@ -61,7 +61,7 @@ export function withSymbols(formulaText: string): SymbolicFormula | FormulaProbl
 }
 
 /** Returns a quantity, or a name if `word` is not a unit. A bare unit such as `GB` means `1 GB`. */
-function operandOf(span: Span, digits: string | undefined, word = ''): Operand {
+function operandOf(span: ExpressionSpan, digits: string | undefined, word = ''): Operand {
   const unit = word === '' ? noUnit : units.get(word);
   if (unit === undefined) return { ...span, name: word };
   return {

@@ -1,17 +1,21 @@
-import { type Arguments, type Message, message, type Template, tr } from '../../base/messages/message';
+import { type Message, type MessageArguments, message, type Template, tr } from '../../base/messages/message';
 
 /** Offsets into the text of an expression, from 0. */
-export interface Span {
+export interface ExpressionSpan {
   readonly from: number;
   readonly to: number;
 }
 
 /** What is wrong with an expression, and where. */
-export interface FormulaProblem extends Span {
+export interface FormulaProblem extends ExpressionSpan {
   readonly message: Message;
 }
 
-export function formulaProblem(span: Span, template: Template, args: Arguments = {}): FormulaProblem {
+export function formulaProblem(
+  span: ExpressionSpan,
+  template: Template,
+  args: MessageArguments = {},
+): FormulaProblem {
   return { from: span.from, to: span.to, message: message(template, args) };
 }
 

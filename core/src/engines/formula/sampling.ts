@@ -8,7 +8,7 @@ import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { randomStream } from '../../base/random';
 import { exactly, type Interval } from '../../base/units/quantity';
-import { type Column, sampleOf } from './columns';
+import { type SampleColumn, sampleOf } from './columns';
 
 export interface Sampling {
   /** The number of samples minus one. If it is a multiple of ten, the percentiles fall exactly on samples. */
@@ -24,7 +24,7 @@ export interface Sampling {
 export const defaultSampling: Sampling = { samples: 4000, seed: 1, pinned: new Set() };
 
 /** A named range. Its ends are columns, because they may depend on other uncertain values. */
-interface UncertainValue extends Readonly<Record<keyof Interval, Column>> {
+interface UncertainValue extends Readonly<Record<keyof Interval, SampleColumn>> {
   readonly name: string;
   readonly unit: string | undefined;
 }
@@ -98,7 +98,7 @@ function cachedColumn(key: string, { samples, seed }: Sampling, make: () => Floa
 }
 
 /** Returns the range that covers `mid` and the middle 80 % of the finite samples. Removes rounding errors from its ends. */
-export function rangeOf(column: Column, mid: number): Interval {
+export function rangeOf(column: SampleColumn, mid: number): Interval {
   if (typeof column === 'number') return exactly(mid);
   const [low = mid, high = mid] = percentilesOf(column).map((value) =>
     Math.abs(value - mid) <= 1e-12 * Math.abs(mid) ? mid : Number(value.toPrecision(13)),

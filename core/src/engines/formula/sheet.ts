@@ -10,7 +10,7 @@ import { cached } from '../../base/collections/maps';
 import { remembered, rememberedPair } from '../../base/collections/remembered';
 import { type Language, render, type Template, tr, verbatim } from '../../base/messages/message';
 import { exactly, type Interval } from '../../base/units/quantity';
-import { type Column, columnOperators, sampleOf } from './columns';
+import { columnOperators, type SampleColumn, sampleOf } from './columns';
 import type { Derivation } from './derivation';
 import { namesIn, readExpression } from './expression';
 import { type Formula, type Input, type UncertainConstant, unitOf } from './formula';
@@ -53,7 +53,7 @@ interface Entry {
 }
 
 /** A value in the unit of its formula. */
-export interface Value extends Interval {
+export interface FormulaValue extends Interval {
   readonly unit: string;
 }
 
@@ -74,8 +74,11 @@ const noOverrides: readonly Override[] = [];
  */
 export class Sheet {
   private readonly entries: ReadonlyMap<string, Entry>;
-  private readonly valueCache = new Map<string, Value | undefined>();
-  private readonly columns = { middle: new Map<string, Column>(), samples: new Map<string, Column>() };
+  private readonly valueCache = new Map<string, FormulaValue | undefined>();
+  private readonly columns = {
+    middle: new Map<string, SampleColumn>(),
+    samples: new Map<string, SampleColumn>(),
+  };
   /** The derivations that were not truncated, with their sizes. Most figures share subtrees. */
   private readonly derivationCache = new Map<string, { readonly tree: Derivation; readonly nodes: number }>();
 
@@ -107,7 +110,7 @@ export class Sheet {
   }
 
   /** Returns the value of a formula or an input in its own unit, or undefined if it is unknown. */
-  value(name: string): Value | undefined {
+  value(name: string): FormulaValue | undefined {
     if (!this.valueCache.has(name)) this.valueCache.set(name, this.computeValue(name));
     return this.valueCache.get(name);
   }
@@ -122,7 +125,10 @@ export class Sheet {
     // `Sampling.samples` is the number of samples minus one.
     const sampled = new Sheet(formulas, inputs, given, overrides, { ...sampling, samples: count - 1 });
     for (const name of atMiddle) sampled.columns.samples.set(name, this.column(name, 'middle'));
-    const sampledCache = new Map<string, { middle: Value; column: Column; factor: number } | null>();
+    const sampledCache = new Map<
+      string,
+      { middle: FormulaValue; column: SampleColumn; factor: number } | null
+    >();
     const sampleName = (name: string) => {
       const middle = this.value(name);
       if (middle === undefined) return null;
@@ -201,7 +207,7 @@ export class Sheet {
     };
   }
 
-  private computeValue(name: string): Value | undefined {
+  private computeValue(name: string): FormulaValue | undefined {
     const unit = this.entries.get(name)?.unit ?? this.inputs.get(name)?.unit;
     if (unit === undefined) return undefined;
     if (!this.entries.has(name)) {
@@ -230,7 +236,7 @@ export class Sheet {
   }
 
   /** Returns the column of a name in bytes, seconds, cores or dollars: only its middle value, or all its samples. */
-  private column(name: string, mode: 'middle' | 'samples'): Column {
+  private column(name: string, mode: 'middle' | 'samples'): SampleColumn {
     const cachedColumn = this.columns[mode].get(name);
     if (cachedColumn !== undefined) return cachedColumn;
     // This placeholder breaks cycles: a name that depends on itself reads NaN and has no value.
@@ -262,7 +268,7 @@ export class Sheet {
    * Returns a name's low, middle and high columns. Returns one column for a single expression, or if only the middle is
    * needed. Returns none for an unknown name.
    */
-  private rangeColumns(name: string, unit: string, mode: 'middle' | 'samples'): Column[] {
+  private rangeColumns(name: string, unit: string, mode: 'middle' | 'samples'): SampleColumn[] {
     const entry = this.entries.get(name);
     const needsOnlyMiddle = mode === 'middle' && !this.sampling.raised?.has(name);
     if (entry !== undefined) {

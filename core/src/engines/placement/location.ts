@@ -4,13 +4,13 @@
  * DistinctScore.
  */
 
-import type { Rule } from './model/rule';
+import type { PdRule } from './model/rule';
 
 /** A store's values for the location labels, coarse to fine. A missing label is the empty string. */
-export type Location = readonly string[];
+export type LocationValues = readonly string[];
 
 /** Returns the index of the first level on which both locations have a value and the values differ, or -1. */
-export function compareLocation(a: Location, b: Location): number {
+export function compareLocation(a: LocationValues, b: LocationValues): number {
   for (let level = 0; level < a.length; level++) {
     const left = a[level] ?? '';
     const right = b[level] ?? '';
@@ -23,7 +23,7 @@ export function compareLocation(a: Location, b: Location): number {
  * Returns PD's score for the distance between two locations. It is 0 if they do not differ, 1 if they first differ on
  * the finest level, and 100 times as much for each coarser level.
  */
-export function pairScore(a: Location, b: Location): number {
+export function pairScore(a: LocationValues, b: LocationValues): number {
   const level = compareLocation(a, b);
   if (level < 0) return 0;
   let score = 1;
@@ -32,7 +32,7 @@ export function pairScore(a: Location, b: Location): number {
 }
 
 /** The part of a rule, or of PD's replication settings, that keeps copies apart. */
-export type Isolation = Pick<Rule, 'isolationLevel' | 'locationLabels'>;
+export type Isolation = Pick<PdRule, 'isolationLevel' | 'locationLabels'>;
 
 /**
  * Returns the index of the isolation level among the location labels, or -1 if there is no isolation level. As in PD,
@@ -48,6 +48,6 @@ export function isolationIndexOf({ isolationLevel, locationLabels }: Isolation):
  * values from the coarsest label down to the isolation level. Unlike the distance above, it is case-sensitive, and
  * treats a missing label as an empty value. Source: tikv/pd pkg/schedule/filter/filters.go, isolationFilter.
  */
-export function isolationKey(location: Location, isolationIndex: number): string {
+export function isolationKey(location: LocationValues, isolationIndex: number): string {
   return JSON.stringify(location.slice(0, isolationIndex + 1));
 }

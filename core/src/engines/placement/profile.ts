@@ -1,12 +1,12 @@
 /**
- * Defines a `Profile` of PD, with one field for each behaviour that differs between PD's versions. The fields have two
+ * Defines a `PdProfile` of PD, with one field for each behaviour that differs between PD's versions. The fields have two
  * sources in tikv/pd: a comparison of v8.5.7 with master of August 2026 (after v9.0.0-beta.2), and the version-gated
  * features in pkg/versioninfo/feature.go. Apart from those features, versions before 8.5 are assumed to behave like
  * 8.5.7.
  */
 import { atLeast } from '../../base/facts/versions';
 
-export interface Profile {
+export interface PdProfile {
   readonly version: string;
   /** True if membership changes use joint consensus. */
   readonly jointConsensus: boolean;
@@ -45,7 +45,7 @@ export interface Profile {
 export const newestVersion = 'v9.0.0';
 
 /** Returns the profile of a version. Text that is not a version, such as `latest` or `nightly`, means the newest. */
-export function profileOf(version: string): Profile {
+export function profileOf(version: string): PdProfile {
   const isAtLeast = (minVersion: string) => atLeast(version, minVersion);
   const behavesLikeMaster = isAtLeast('v9.0.0');
   return {
@@ -64,4 +64,4 @@ export function profileOf(version: string): Profile {
   };
 }
 
-export const newestProfile: Profile = profileOf(newestVersion);
+export const newestProfile: PdProfile = profileOf(newestVersion);

@@ -1,7 +1,7 @@
 /** Defines the trace of one of PD's decisions: which filters refused stores, and how the remaining stores scored. */
 
 /** Whether a store is considered for giving up a peer or a leader (`source`), or for receiving one (`target`). */
-export type Direction = 'source' | 'target';
+export type StoreSide = 'source' | 'target';
 
 /** The reason why a store or a Region was refused. The code that displays a refusal provides its wording. */
 export type RefusalCode =
@@ -81,7 +81,7 @@ export type TraceEntry =
   | {
       readonly what: 'refused';
       readonly scope: string;
-      readonly direction: Direction;
+      readonly direction: StoreSide;
       readonly storeId: number;
       readonly filter: string;
       readonly code: RefusalCode;
@@ -98,7 +98,7 @@ export type TraceEntry =
   | {
       readonly what: 'chosen';
       readonly scope: string;
-      readonly direction: Direction;
+      readonly direction: StoreSide;
       readonly storeIds: readonly number[];
     }
   /** An attempt that gave no operator. */

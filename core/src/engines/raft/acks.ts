@@ -1,6 +1,6 @@
 /**
  * Handles the responses that a Raft leader receives from its group's members. Also handles the application's reports on
- * snapshots and lost messages. The leader keeps a `Progress` for each member. Its `match` is the last index that the
+ * snapshots and lost messages. The leader keeps a `MemberProgress` for each member. Its `match` is the last index that the
  * member is known to have, and its state is one of:
  * - `Probe`: the leader sends one append at a time, to find where the logs agree.
  * - `Replicate`: the leader sends appends without waiting for answers.
@@ -8,19 +8,19 @@
  */
 
 import { maybeCommit } from './commit';
-import type { Message } from './message';
+import type { RaftMessage } from './message';
 import type { Leadership, RaftNode } from './node';
 import { readAcknowledged, releaseEarlyReads } from './read-index';
 import { broadcastAppend, sendAppend } from './replicate';
 import { continueTransfer } from './roles/transfer';
-import { type Progress, ProgressState } from './tracker/progress';
+import { type MemberProgress, ProgressState } from './tracker/progress';
 
 /** Handles a member's acceptance or rejection of entries. Source: etcd-io/raft raft.go, stepLeader, MsgAppResp. */
 export function handleAppendResponse(
   node: RaftNode,
   leadership: Leadership,
-  progress: Progress,
-  message: Message,
+  progress: MemberProgress,
+  message: RaftMessage,
 ): void {
   progress.recentActive = true;
   if (message.reject) {
@@ -52,7 +52,7 @@ export function handleAppendResponse(
  * Returns true if a member in the `Snapshot` state has reached the snapshot's index. This can happen without `match`
  * advancing, because in raft-rs a member may request a snapshot of entries that it already has.
  */
-function isSnapshotInstalled({ state, match, pendingSnapshot }: Progress): boolean {
+function isSnapshotInstalled({ state, match, pendingSnapshot }: MemberProgress): boolean {
   return state === ProgressState.Snapshot && match >= pendingSnapshot;
 }
 
@@ -60,7 +60,7 @@ function isSnapshotInstalled({ state, match, pendingSnapshot }: Progress): boole
  * Moves a member to `Replicate` after it has accepted entries up to `index`. If it is in that state already, the
  * acknowledged appends stop counting as in flight.
  */
-function resumeReplication(node: RaftNode, progress: Progress, index: number): void {
+function resumeReplication(node: RaftNode, progress: MemberProgress, index: number): void {
   switch (progress.state) {
     case ProgressState.Probe:
       progress.becomeReplicate();
@@ -90,7 +90,7 @@ function broadcastsCommit(node: RaftNode, leadership: Leadership): boolean {
  * Returns true if a member needs an append, possibly an empty one, although its answer did not advance the commit
  * index.
  */
-function needsAppend(node: RaftNode, progress: Progress, wasPaused: boolean): boolean {
+function needsAppend(node: RaftNode, progress: MemberProgress, wasPaused: boolean): boolean {
   return node.settings.skipCommitBroadcast ? wasPaused : progress.canBumpCommit(node.log.committed);
 }
 
@@ -99,7 +99,12 @@ function needsAppend(node: RaftNode, progress: Progress, wasPaused: boolean): bo
  * log, and its term. The leader skips its own entries of later terms, because the member has none of them. A
  * rejection may instead request a snapshot. Source: etcd-io/raft raft.go, stepLeader, MsgAppResp rejected.
  */
-function handleRejection(node: RaftNode, leadership: Leadership, progress: Progress, message: Message): void {
+function handleRejection(
+  node: RaftNode,
+  leadership: Leadership,
+  progress: MemberProgress,
+  message: RaftMessage,
+): void {
   const { id, log, settings } = node;
   settings.observer?.({ id, kind: 'append-rejection', message });
   const { rejectHint, logTerm, requestSnapshot } = message;
@@ -118,7 +123,11 @@ function handleRejection(node: RaftNode, leadership: Leadership, progress: Progr
  * Records a member's request for a snapshot. Returns false if it is stale. Source: tikv/raft-rs progress.rs,
  * maybe_decr_to.
  */
-function recordSnapshotRequest(leadership: Leadership, progress: Progress, message: Message): boolean {
+function recordSnapshotRequest(
+  leadership: Leadership,
+  progress: MemberProgress,
+  message: RaftMessage,
+): boolean {
   const { index, requestSnapshot } = message;
   if (progress.state === ProgressState.Replicate && index < progress.match) return false;
   if (progress.pendingSnapshot >= requestSnapshot) return false;
@@ -132,8 +141,8 @@ function recordSnapshotRequest(leadership: Leadership, progress: Progress, messa
 export function handleHeartbeatResponse(
   node: RaftNode,
   leadership: Leadership,
-  progress: Progress,
-  message: Message,
+  progress: MemberProgress,
+  message: RaftMessage,
 ): void {
   progress.recentActive = true;
   progress.flowPaused = false;
@@ -146,7 +155,7 @@ export function handleHeartbeatResponse(
 }
 
 /** Handles the application's report on a snapshot transfer. Source: etcd-io/raft raft.go, stepLeader, MsgSnapStatus. */
-export function handleSnapshotStatus(node: RaftNode, progress: Progress, succeeded: boolean): void {
+export function handleSnapshotStatus(node: RaftNode, progress: MemberProgress, succeeded: boolean): void {
   if (progress.state !== ProgressState.Snapshot) return;
   if (!succeeded) progress.pendingSnapshot = 0;
   progress.becomeProbe();
@@ -156,7 +165,7 @@ export function handleSnapshotStatus(node: RaftNode, progress: Progress, succeed
 }
 
 /** Handles a report that messages to a member are being lost. Source: etcd-io/raft raft.go, stepLeader, MsgUnreachable. */
-export function handleUnreachable(node: RaftNode, progress: Progress): void {
+export function handleUnreachable(node: RaftNode, progress: MemberProgress): void {
   if (progress.state === ProgressState.Replicate) progress.becomeProbe();
   node.settings.observer?.({ id: node.id, kind: 'unreachable', peer: progress });
 }

@@ -1,4 +1,4 @@
-import { type Entry, payloadBytesOf } from './log/entry';
+import { type LogEntry, payloadBytesOf } from './log/entry';
 import { MessageType, newMessage } from './message';
 import type { Leadership, RaftNode } from './node';
 import { send } from './send';
@@ -8,7 +8,11 @@ import { send } from './send';
  * without appending if they would exceed the limit on uncommitted bytes. Empty entries are always accepted, and so is
  * any proposal while nothing is uncommitted. Source: etcd-io/raft raft.go, appendEntry.
  */
-export function appendEntries(node: RaftNode, leadership: Leadership, proposals: readonly Entry[]): boolean {
+export function appendEntries(
+  node: RaftNode,
+  leadership: Leadership,
+  proposals: readonly LogEntry[],
+): boolean {
   const bytes = payloadBytesOf(proposals);
   const uncommittedBytes = leadership.uncommittedBytes;
   if (uncommittedBytes > 0 && bytes > 0 && uncommittedBytes + bytes > node.settings.maxUncommittedBytes) {
@@ -18,7 +22,7 @@ export function appendEntries(node: RaftNode, leadership: Leadership, proposals:
   leadership.uncommittedBytes = uncommittedBytes + bytes;
   const { log, term } = node;
   let index = log.lastIndex;
-  const entries: Entry[] = [];
+  const entries: LogEntry[] = [];
   for (const { type, data, bytes, change } of proposals) {
     index++;
     entries.push({ term, index, type, data, bytes, change });

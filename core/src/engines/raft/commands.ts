@@ -3,9 +3,9 @@
 import { handleSnapshotStatus, handleUnreachable } from './acks';
 import { committedInTerm, maybeCommit } from './commit';
 import { type CommitGroups, groupJointIndex } from './group-commit';
-import { confChangeEntry, type Entry, normalEntry } from './log/entry';
+import { confChangeEntry, type LogEntry, normalEntry } from './log/entry';
 import type { ConfChange } from './membership/conf-change';
-import { type Message, MessageType, newMessage, none } from './message';
+import { MessageType, newMessage, none, type RaftMessage } from './message';
 import type { RaftNode } from './node';
 import { leaderPropose } from './propose';
 import { askForSnapshot } from './receive';
@@ -24,7 +24,7 @@ export function proposeConfChange(node: RaftNode, change: ConfChange, v1 = false
 }
 
 /** Proposes several entries atomically. */
-export function proposeEntries(node: RaftNode, entries: readonly Entry[]): StepResult {
+export function proposeEntries(node: RaftNode, entries: readonly LogEntry[]): StepResult {
   if (entries.length === 0) return StepResult.Malformed;
   // `leadership` is null unless this node is the leader.
   if (node.leadership !== null) return leaderPropose(node, node.leadership, entries);
@@ -113,7 +113,7 @@ export function isGroupCommitConsistent(node: RaftNode): boolean | undefined {
   return byGroups && log.committed >= index;
 }
 
-function messageToSelf(node: RaftNode, type: MessageType, from: number): Message {
+function messageToSelf(node: RaftNode, type: MessageType, from: number): RaftMessage {
   const message = newMessage(type, node.id);
   message.from = from;
   return message;

@@ -4,13 +4,13 @@ import { none } from './message';
 import { RaftNode } from './node';
 import { switchTo } from './reconfigure';
 import { becomeFollower } from './roles/become';
-import type { Settings } from './settings';
+import type { RaftSettings } from './settings';
 
 /** The options for starting or restarting a Raft node, which is one member of a Raft group. */
 export interface NodeOptions {
   /** A positive id. Other ids are reserved: 0 means no node, and negative ids address a node's own storage threads. */
   readonly id: number;
-  readonly settings: Settings;
+  readonly settings: RaftSettings;
   readonly storage: Storage;
   /** The last index that the state machine has applied, if that is beyond the start of the stored log. */
   readonly applied?: number;

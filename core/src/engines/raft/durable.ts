@@ -1,8 +1,8 @@
 /** Updates a Raft node after the application has written its entries to disk, or has applied them. */
 
 import { encodedBytesOf, payloadBytesOf } from './log/entry';
-import type { Snapshot } from './log/snapshot';
-import { isLocalThread, type Message, MessageType, none } from './message';
+import type { RaftSnapshot } from './log/snapshot';
+import { isLocalThread, MessageType, none, type RaftMessage } from './message';
 import type { RaftNode } from './node';
 import { proposeLeave } from './propose';
 import { StepResult } from './step-result';
@@ -17,7 +17,7 @@ export function recordWritten(
   term: number,
   index: number,
   logTerm: number,
-  snapshot: Snapshot | null,
+  snapshot: RaftSnapshot | null,
 ): void {
   if (index !== 0) {
     // Ignore a write from an older term: its entries may have been replaced by ones that are not durable yet.
@@ -57,7 +57,7 @@ export function recordApplied(
 }
 
 /** Handles a response from one of the two storage threads: one writes the log, and the other applies entries. */
-export function stepStorage(node: RaftNode, message: Message): StepResult {
+export function stepStorage(node: RaftNode, message: RaftMessage): StepResult {
   const { type, from, term, index, logTerm, snapshot, entries } = message;
   if (!isLocalThread(from) && from !== none && from !== node.id) return StepResult.LocalMessage;
   if (type === MessageType.StorageAppendResp) {

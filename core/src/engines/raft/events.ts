@@ -7,9 +7,9 @@
 import type { EntryType } from './log/entry';
 import type { ConfChange } from './membership/conf-change';
 import type { Configuration } from './membership/configuration';
-import type { Message, MessageType } from './message';
-import type { Role } from './role';
-import type { Progress } from './tracker/progress';
+import type { MessageType, RaftMessage } from './message';
+import type { RaftRole } from './role';
+import type { MemberProgress } from './tracker/progress';
 
 /** The indexes of a log at the time of an event. */
 export interface LogSummary {
@@ -30,7 +30,7 @@ interface VoteEvent {
   readonly lastIndex: number;
   readonly vote: number;
   readonly term: number;
-  readonly message: Message;
+  readonly message: RaftMessage;
 }
 
 /** The follower's commit index, and the index and term of a snapshot that it received. */
@@ -62,7 +62,7 @@ export type RaftEvent = { readonly id: number } & (
       readonly lastIndex: number;
       readonly lastTerm: number;
     }
-  | { readonly kind: 'became'; readonly role: Role; readonly term: number }
+  | { readonly kind: 'became'; readonly role: RaftRole; readonly term: number }
   | { readonly kind: 'configured'; readonly configuration: Configuration }
   // elections
   | { readonly kind: 'campaign-by-leader' | 'campaign-unpromotable' }
@@ -92,9 +92,9 @@ export type RaftEvent = { readonly id: number } & (
     }
   | { readonly kind: 'quorum-lost' }
   // terms and messages; a "stranger" is a sender that is not a member
-  | { readonly kind: 'higher-term' | 'lower-term'; readonly term: number; readonly message: Message }
+  | { readonly kind: 'higher-term' | 'lower-term'; readonly term: number; readonly message: RaftMessage }
   | { readonly kind: 'lower-term-append'; readonly term: number; readonly messageTerm: number }
-  | { readonly kind: 'malformed' | 'stranger'; readonly message: Message }
+  | { readonly kind: 'malformed' | 'stranger'; readonly message: RaftMessage }
   // the log
   | {
       readonly kind: 'conflict';
@@ -118,11 +118,14 @@ export type RaftEvent = { readonly id: number } & (
       readonly from: number;
     }
   // replication
-  | { readonly kind: 'append-rejection'; readonly message: Message }
-  | { readonly kind: 'progress-decreased' | 'snapshot-recovered' | 'unreachable'; readonly peer: Progress }
+  | { readonly kind: 'append-rejection'; readonly message: RaftMessage }
+  | {
+      readonly kind: 'progress-decreased' | 'snapshot-recovered' | 'unreachable';
+      readonly peer: MemberProgress;
+    }
   | {
       readonly kind: 'snapshot-paused' | 'snapshot-to-inactive' | 'snapshot-not-ready';
-      readonly peer: Progress;
+      readonly peer: MemberProgress;
     }
   | {
       readonly kind: 'snapshot-sent';
@@ -130,9 +133,9 @@ export type RaftEvent = { readonly id: number } & (
       readonly committed: number;
       readonly index: number;
       readonly term: number;
-      readonly peer: Progress;
+      readonly peer: MemberProgress;
     }
-  | { readonly kind: 'snapshot-reported'; readonly succeeded: boolean; readonly peer: Progress }
+  | { readonly kind: 'snapshot-reported'; readonly succeeded: boolean; readonly peer: MemberProgress }
   // snapshots at the follower; it "fast-forwards" its commit index if it has the snapshot's entries already
   | { readonly kind: 'restoring'; readonly log: LogSummary; readonly index: number; readonly term: number }
   | ({
@@ -178,7 +181,7 @@ export type RaftEvent = { readonly id: number } & (
       readonly kind: 'timeout-now-ignored';
       readonly from: number;
       readonly term: number;
-      readonly role: Role;
+      readonly role: RaftRole;
     }
   // reads
   | { readonly kind: 'read-without-leader'; readonly term: number }

@@ -1,13 +1,13 @@
-import type { Snapshot } from './log/snapshot';
+import type { RaftSnapshot } from './log/snapshot';
 import { restoreConfiguration } from './membership/changer';
-import type { Message } from './message';
+import type { RaftMessage } from './message';
 import type { RaftNode } from './node';
 import { acknowledgeAppend } from './receive';
 import { switchTo } from './reconfigure';
 import { StepResult } from './step-result';
 
 /** Handles a snapshot on a follower (Raft paper, §7). Source: etcd-io/raft raft.go, handleSnapshot. */
-export function receiveSnapshot(node: RaftNode, { from, snapshot }: Message): StepResult {
+export function receiveSnapshot(node: RaftNode, { from, snapshot }: RaftMessage): StepResult {
   if (snapshot === null) return StepResult.Malformed;
   const { id, log } = node;
   const { index, term } = snapshot;
@@ -22,7 +22,7 @@ export function receiveSnapshot(node: RaftNode, { from, snapshot }: Message): St
  * Installs a snapshot. Returns false if it is outdated or unusable, or if the log already has its entries. Source:
  * etcd-io/raft raft.go, restore.
  */
-function install(node: RaftNode, snapshot: Snapshot): boolean {
+function install(node: RaftNode, snapshot: RaftSnapshot): boolean {
   const { id, log } = node;
   const { index, term, confState } = snapshot;
   const observer = node.settings.observer;

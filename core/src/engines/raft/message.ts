@@ -1,5 +1,5 @@
-import { type Entry, noEntries } from './log/entry';
-import type { Snapshot } from './log/snapshot';
+import { type LogEntry, noEntries } from './log/entry';
+import type { RaftSnapshot } from './log/snapshot';
 
 /**
  * The type of a Raft message, named as in etcd-io/raft without the prefix `Msg`. `Hup` starts an election, `Beat` makes
@@ -51,7 +51,7 @@ export const campaignTransfer = 'CampaignTransfer';
  * A Raft message. All types share one shape, so that V8 sees one hidden class; unused fields are 0, false, null or
  * empty. Terms and indexes are non-negative integers.
  */
-export interface Message {
+export interface RaftMessage {
   type: MessageType;
   to: number;
   from: number;
@@ -73,12 +73,12 @@ export interface Message {
   reject: boolean;
   /** The index at which the rejecting follower guesses that the logs agree. */
   rejectHint: number;
-  entries: readonly Entry[];
-  snapshot: Snapshot | null;
+  entries: readonly LogEntry[];
+  snapshot: RaftSnapshot | null;
   /** In a read, the requester's id for that read. In a vote request, `campaignTransfer` or null. */
   context: string | null;
   /** In a `StorageAppend` or `StorageApply`, the responses to send once the thread has done the work. */
-  responses: readonly Message[];
+  responses: readonly RaftMessage[];
   /**
    * The term of the entry at `commit`, in vote requests and their rejections. This field and those below exist only
    * in raft-rs, TiKV's port of etcd-io/raft.
@@ -90,10 +90,10 @@ export interface Message {
   priority: number;
 }
 
-const noMessages: readonly Message[] = [];
+const noMessages: readonly RaftMessage[] = [];
 
 /** Returns a message with all other fields at their defaults. */
-export function newMessage(type: MessageType, to: number): Message {
+export function newMessage(type: MessageType, to: number): RaftMessage {
   return {
     type,
     to,

@@ -4,13 +4,13 @@
  */
 
 import type { CommitGroups } from './group-commit';
-import type { Entry } from './log/entry';
+import type { LogEntry } from './log/entry';
 import { RaftLog } from './log/log';
-import type { Snapshot } from './log/snapshot';
+import type { RaftSnapshot } from './log/snapshot';
 import { type Configuration, emptyConfiguration } from './membership/configuration';
-import { type Message, none } from './message';
+import { none, type RaftMessage } from './message';
 import type { ReadQueue, ReadState } from './reads';
-import { Role } from './role';
+import { RaftRole } from './role';
 import { Tracker } from './tracker/tracker';
 
 /**
@@ -34,8 +34,8 @@ export class Leadership extends Tracker {
 
 /** An append that has not been sent yet. `entries` is the same array as in `message`, so entries can be added. */
 export interface UnsentAppend {
-  readonly message: Message;
-  readonly entries: Entry[];
+  readonly message: RaftMessage;
+  readonly entries: LogEntry[];
 }
 
 /** The messages and the answers to reads that a node has produced since the last `Ready`. */
@@ -43,9 +43,9 @@ export class Outbox {
   /** The appends to which more entries may be added (raft-rs only). */
   private unsent: UnsentAppend[] | null = null;
   /** The messages that may be sent at once. */
-  messages: Message[] = [];
+  messages: RaftMessage[] = [];
   /** The messages that must wait until the node's latest entries, term and vote are on disk. Some are to the node itself. */
-  afterAppend: Message[] = [];
+  afterAppend: RaftMessage[] = [];
   readStates: ReadState[] = [];
 
   addUnsent(append: UnsentAppend): void {
@@ -70,12 +70,12 @@ export class Outbox {
  */
 export interface Acknowledgement {
   /** The node's responses to itself. */
-  readonly selfResponses: readonly Message[];
+  readonly selfResponses: readonly RaftMessage[];
   readonly term: number;
   /** The index of the last entry that will be durable, or 0 if there is none. */
   readonly stableIndex: number;
   readonly stableTerm: number;
-  readonly snapshot: Snapshot | null;
+  readonly snapshot: RaftSnapshot | null;
   /** The index of the last entry that will be applied, or 0 if there is none. */
   readonly appliedIndex: number;
   readonly appliedBytes: number;
@@ -107,7 +107,7 @@ export class RaftNode extends RaftLog {
   vote = none;
   /** The id of the leader that this node knows, or `none`. */
   lead = none;
-  role = Role.Follower;
+  role = RaftRole.Follower;
   /** The ticks since the last message from the leader or, on a leader, since its last quorum check. */
   electionElapsed = 0;
   /** The randomised timeout in ticks. It is drawn again on every change of role or term. */

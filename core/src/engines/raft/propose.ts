@@ -2,7 +2,7 @@
 
 import { appendEntries } from './append';
 import type { ConfChangeObjection } from './events';
-import { confChangeEntry, type Entry, emptyEntry } from './log/entry';
+import { confChangeEntry, emptyEntry, type LogEntry } from './log/entry';
 import { type ConfChange, leaveJoint } from './membership/conf-change';
 import { none } from './message';
 import type { Leadership, RaftNode } from './node';
@@ -13,7 +13,7 @@ import { StepResult } from './step-result';
 export function leaderPropose(
   node: RaftNode,
   leadership: Leadership,
-  proposals: readonly Entry[],
+  proposals: readonly LogEntry[],
 ): StepResult {
   // A removed leader serves until it steps down, but accepts no new proposals.
   if (!node.configuration.members.includes(node.id)) return StepResult.ProposalDropped;
@@ -36,7 +36,12 @@ export function leaderPropose(
  * Returns the entry to append for a proposal. Marks a valid membership change as pending, and replaces an invalid
  * change with an empty entry.
  */
-function admitProposal(node: RaftNode, leadership: Leadership, proposal: Entry, batchIndex: number): Entry {
+function admitProposal(
+  node: RaftNode,
+  leadership: Leadership,
+  proposal: LogEntry,
+  batchIndex: number,
+): LogEntry {
   const { change, type } = proposal;
   if (change === null) return proposal;
   const objection = objectionTo(node, leadership, change);

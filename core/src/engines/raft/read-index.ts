@@ -5,7 +5,7 @@
  */
 
 import { committedInTerm } from './commit';
-import { type Message, MessageType, newMessage, none } from './message';
+import { MessageType, newMessage, none, type RaftMessage } from './message';
 import type { Leadership, RaftNode } from './node';
 import { jointVote } from './quorum';
 import { ReadQueue } from './reads';
@@ -17,7 +17,7 @@ import { outboxOf, send } from './send';
  * has committed an entry of its term. Unlike in etcd-io/raft, even a sole voter waits, because it may have lost its
  * latest commit index in a crash.
  */
-export function handleReadOnLeader(node: RaftNode, leadership: Leadership, request: Message): void {
+export function handleReadOnLeader(node: RaftNode, leadership: Leadership, request: RaftMessage): void {
   if (committedInTerm(node)) {
     confirmAndAnswer(node, leadership, request);
   } else if (node.settings.rejectEarlyReads) {
@@ -40,7 +40,7 @@ export function releaseEarlyReads(node: RaftNode, leadership: Leadership): void 
  * Answers a read at once if the leader relies on its lease or is the only voter. Otherwise sends heartbeats, and the
  * answer follows when a quorum has responded.
  */
-function confirmAndAnswer(node: RaftNode, leadership: Leadership, request: Message): void {
+function confirmAndAnswer(node: RaftNode, leadership: Leadership, request: RaftMessage): void {
   const { context } = request;
   if (context === null) return;
   if (node.settings.leaseReads || decidesAlone(node)) {
@@ -93,7 +93,7 @@ export function recheckReads(node: RaftNode, leadership: Leadership): void {
 }
 
 /** Gives the read index to the requester: the local application, or the follower that forwarded the request. */
-function answerRead(node: RaftNode, request: Message, index: number): void {
+function answerRead(node: RaftNode, request: RaftMessage, index: number): void {
   const { from, context } = request;
   if (context === null) return;
   if (from === none || from === node.id) {

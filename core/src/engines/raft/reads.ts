@@ -3,11 +3,11 @@
  * heartbeat responses from a quorum. Each read is identified by its *context*, a string that the requester chooses.
  */
 
-import type { Message } from './message';
+import type { RaftMessage } from './message';
 
 /** A read that waits until a quorum has confirmed the leader. */
 export interface PendingRead {
-  readonly request: Message;
+  readonly request: RaftMessage;
   /** The commit index at the time of the request. */
   readonly index: number;
   /**
@@ -26,11 +26,11 @@ export interface ReadState {
 /** The pending reads in request order. Confirming a read confirms all earlier ones. Source: etcd-io/raft read_only.go. */
 export class ReadQueue {
   /** The requests that came before the leader's first commit in its term. They become pending only after that commit. */
-  earlyRequests: Message[] = [];
+  earlyRequests: RaftMessage[] = [];
   private readonly pending = new Map<string, PendingRead>();
 
   /** Adds a read, unless one with the same context is already pending. */
-  add(context: string, index: number, request: Message): void {
+  add(context: string, index: number, request: RaftMessage): void {
     if (!this.pending.has(context)) this.pending.set(context, { request, index, acks: new Map() });
   }
 

@@ -4,13 +4,13 @@
  */
 
 import { recordApplied, recordWritten } from './durable';
-import { type Entry, encodedBytesOf, payloadBytesOf } from './log/entry';
-import type { Snapshot } from './log/snapshot';
+import { encodedBytesOf, type LogEntry, payloadBytesOf } from './log/entry';
+import type { RaftSnapshot } from './log/snapshot';
 import type { HardState } from './log/storage';
-import { appendThread, applyThread, type Message, MessageType, newMessage } from './message';
+import { appendThread, applyThread, MessageType, newMessage, type RaftMessage } from './message';
 import type { Acknowledgement, Outbox, RaftNode } from './node';
 import type { ReadState } from './reads';
-import type { Role } from './role';
+import type { RaftRole } from './role';
 import { stepTrusted } from './step';
 
 /**
@@ -19,7 +19,7 @@ import { stepTrusted } from './step';
  */
 export interface SoftState {
   readonly lead: number;
-  readonly role: Role;
+  readonly role: RaftRole;
 }
 
 /**
@@ -35,16 +35,16 @@ export interface Ready {
   /** The answers to read requests. */
   readonly readStates: readonly ReadState[];
   /** The entries to append to storage, replacing those at the same and later indexes. */
-  readonly entries: readonly Entry[];
+  readonly entries: readonly LogEntry[];
   /** A snapshot that replaces everything in storage. */
-  readonly snapshot: Snapshot | null;
-  readonly committedEntries: readonly Entry[];
-  readonly messages: readonly Message[];
+  readonly snapshot: RaftSnapshot | null;
+  readonly committedEntries: readonly LogEntry[];
+  readonly messages: readonly RaftMessage[];
   /** True if the write must be durable before the messages are sent. */
   readonly mustSync: boolean;
 }
 
-const noMessages: readonly Message[] = [];
+const noMessages: readonly RaftMessage[] = [];
 const noReadStates: readonly ReadState[] = [];
 
 /** Returns true if the node has anything for the application to do. Source: etcd-io/raft rawnode.go, HasReady. */
@@ -136,9 +136,9 @@ function hardStateChanged({
 
 /** What a `Ready` asks the application to write and to apply. */
 interface StorageTasks {
-  readonly entries: readonly Entry[];
-  readonly snapshot: Snapshot | null;
-  readonly committedEntries: readonly Entry[];
+  readonly entries: readonly LogEntry[];
+  readonly snapshot: RaftSnapshot | null;
+  readonly committedEntries: readonly LogEntry[];
   readonly hardState: HardState | null;
 }
 
@@ -151,10 +151,10 @@ function prepareSyncWrite(
   outbox: Outbox | null,
   { snapshot, committedEntries }: StorageTasks,
   appliedBytes: number,
-): readonly Message[] {
+): readonly RaftMessage[] {
   const { log } = node;
   const messages = outbox?.messages ?? [];
-  const selfResponses: Message[] = [];
+  const selfResponses: RaftMessage[] = [];
   for (const message of outbox?.afterAppend ?? noMessages) {
     if (message.to === node.id) selfResponses.push(message);
     else messages.push(message);
@@ -185,7 +185,7 @@ function prepareAsyncWrite(
   node: RaftNode,
   outbox: Outbox | null,
   storageTasks: StorageTasks,
-): readonly Message[] {
+): readonly RaftMessage[] {
   const messages = outbox?.messages ?? [];
   const { entries, snapshot, committedEntries, hardState } = storageTasks;
   const responses = outbox?.afterAppend ?? [];
@@ -198,9 +198,9 @@ function prepareAsyncWrite(
 
 function storageAppendMessage(
   node: RaftNode,
-  responses: Message[],
+  responses: RaftMessage[],
   { entries, snapshot, hardState }: StorageTasks,
-): Message {
+): RaftMessage {
   const message = newMessage(MessageType.StorageAppend, appendThread);
   message.from = node.id;
   message.entries = entries;
@@ -220,7 +220,7 @@ function storageAppendMessage(
  * terms, so an earlier write may go unacknowledged. Each response therefore acknowledges all unstable entries,
  * including those of earlier writes. Source: etcd-io/raft rawnode.go, newStorageAppendRespMsg.
  */
-function storageAppendResponse(node: RaftNode, snapshot: Snapshot | null): Message {
+function storageAppendResponse(node: RaftNode, snapshot: RaftSnapshot | null): RaftMessage {
   const { log } = node;
   const response = newMessage(MessageType.StorageAppendResp, node.id);
   response.from = appendThread;
@@ -233,7 +233,7 @@ function storageAppendResponse(node: RaftNode, snapshot: Snapshot | null): Messa
   return response;
 }
 
-function storageApplyMessage(node: RaftNode, entries: readonly Entry[]): Message {
+function storageApplyMessage(node: RaftNode, entries: readonly LogEntry[]): RaftMessage {
   const message = newMessage(MessageType.StorageApply, applyThread);
   message.from = node.id;
   message.entries = entries;

@@ -4,13 +4,13 @@
  */
 
 import { noMatch, overwritesCommitted } from './log/log';
-import { type Message, MessageType, newMessage } from './message';
+import { MessageType, newMessage, type RaftMessage } from './message';
 import type { RaftNode } from './node';
 import { send } from './send';
 import { StepResult } from './step-result';
 
 /** Handles an append on a follower (Raft paper, §5.3). Source: etcd-io/raft raft.go, handleAppendEntries. */
-export function receiveAppend(node: RaftNode, message: Message): StepResult {
+export function receiveAppend(node: RaftNode, message: RaftMessage): StepResult {
   const { log } = node;
   const { from, index } = message;
   if (node.extras.requestedSnapshot !== 0) {
@@ -40,7 +40,7 @@ export function acknowledgeAppend(node: RaftNode, to: number, index: number): vo
 }
 
 /** Rejects an append with a hint of where the logs may agree, so that the leader can skip whole terms. */
-function refuseAppend(node: RaftNode, { from, index, logTerm }: Message): void {
+function refuseAppend(node: RaftNode, { from, index, logTerm }: RaftMessage): void {
   const { id, log } = node;
   const localTerm = log.termOrZero(index);
   node.settings.observer?.({ id, kind: 'append-refused', localTerm, index, logTerm, from });
@@ -54,7 +54,7 @@ function refuseAppend(node: RaftNode, { from, index, logTerm }: Message): void {
 }
 
 /** Handles a heartbeat on a follower. A commit index beyond the follower's log makes the message malformed. */
-export function receiveHeartbeat(node: RaftNode, message: Message): StepResult {
+export function receiveHeartbeat(node: RaftNode, message: RaftMessage): StepResult {
   if (!node.log.commitTo(message.commit)) {
     node.settings.observer?.({ id: node.id, kind: 'malformed', message });
     return StepResult.Malformed;

@@ -1,13 +1,13 @@
 /**
- * Sends a Raft leader's entries, snapshots and heartbeats to the members of its group. The leader keeps a `Progress`
+ * Sends a Raft leader's entries, snapshots and heartbeats to the members of its group. The leader keeps a `MemberProgress`
  * for each member: `match` is the last index that the member is known to have, and `next` is the next index to send.
  */
 
-import { type Entry, noEntries, payloadBytesOf } from './log/entry';
-import { type Message, MessageType, newMessage } from './message';
+import { type LogEntry, noEntries, payloadBytesOf } from './log/entry';
+import { MessageType, newMessage, type RaftMessage } from './message';
 import type { Leadership, RaftNode } from './node';
 import { outboxOf, send } from './send';
-import { type Progress, ProgressState } from './tracker/progress';
+import { type MemberProgress, ProgressState } from './tracker/progress';
 
 /**
  * Sends a member its next entries with the commit index, or a snapshot if those entries are compacted. Sends an
@@ -17,7 +17,7 @@ import { type Progress, ProgressState } from './tracker/progress';
 export function sendAppend(
   node: RaftNode,
   leadership: Leadership,
-  progress: Progress,
+  progress: MemberProgress,
   sendIfEmpty: boolean,
 ): boolean {
   if (progress.isPaused) return false;
@@ -51,8 +51,8 @@ function sendEntries(
   to: number,
   previousIndex: number,
   previousTerm: number,
-  entries: readonly Entry[],
-): Message {
+  entries: readonly LogEntry[],
+): RaftMessage {
   const message = newMessage(MessageType.App, to);
   message.index = previousIndex;
   message.logTerm = previousTerm;
@@ -66,7 +66,7 @@ function sendEntries(
  * Adds entries to the member's unsent append message in the outbox. Returns false if there is no such message, or if
  * the entries do not directly follow those in the message. Source: tikv/raft-rs raft.rs, try_batching.
  */
-function addToUnsentAppend(node: RaftNode, to: number, next: number, entries: readonly Entry[]): boolean {
+function addToUnsentAppend(node: RaftNode, to: number, next: number, entries: readonly LogEntry[]): boolean {
   const unsent = node.outbox?.unsentTo(to);
   if (unsent === undefined) return false;
   if (entries.length > 0) {
@@ -82,7 +82,7 @@ function addToUnsentAppend(node: RaftNode, to: number, next: number, entries: re
  * no snapshot is ready, or if the member has requested a newer one. Source: etcd-io/raft raft.go, maybeSendSnapshot;
  * Raft paper, §7.
  */
-function sendSnapshot(node: RaftNode, { snapshotRequests }: Leadership, progress: Progress): boolean {
+function sendSnapshot(node: RaftNode, { snapshotRequests }: Leadership, progress: MemberProgress): boolean {
   const { id, log, settings } = node;
   if (!progress.recentActive) {
     settings.observer?.({ id, kind: 'snapshot-to-inactive', peer: progress });
@@ -131,7 +131,7 @@ export function broadcastHeartbeat(node: RaftNode, leadership: Leadership, conte
   }
 }
 
-function sendHeartbeat(node: RaftNode, progress: Progress, context: string | null): void {
+function sendHeartbeat(node: RaftNode, progress: MemberProgress, context: string | null): void {
   const message = newMessage(MessageType.Heartbeat, progress.id);
   // Cap the commit index at `match`, because a follower must not commit entries that it is not known to have.
   message.commit = Math.min(progress.match, node.log.committed);

@@ -1,4 +1,4 @@
-import { type Message, MessageType, none } from './message';
+import { MessageType, none, type RaftMessage } from './message';
 import { Outbox, type RaftNode } from './node';
 
 /** Returns the Raft node's outbox, which holds its output until the application collects it. Creates it if needed. */
@@ -13,7 +13,7 @@ export function outboxOf(node: RaftNode): Outbox {
  * - A response to a vote or an append, even a refusal, waits in `afterAppend` until the node's state is durable
  *   (Ongaro's Raft thesis, §3.8).
  */
-export function send(node: RaftNode, message: Message): void {
+export function send(node: RaftNode, message: RaftMessage): void {
   if (message.from === none) message.from = node.id;
   const { type } = message;
   switch (type) {

@@ -5,7 +5,7 @@ import type { Observer } from './events';
  * The settings of Raft nodes, the members of Raft groups. Any number of nodes can share one object. Sizes are in
  * bytes, and times in ticks. "raft-rs" marks a setting that TiKV's Raft library adds to those of etcd-io/raft.
  */
-export interface Settings {
+export interface RaftSettings {
   /**
    * The length of the leader's lease. For this long after a message from its leader, a follower rejects all vote
    * requests. The quorum check runs at the same interval.
@@ -67,7 +67,7 @@ const unlimited = Number.POSITIVE_INFINITY;
  * The defaults of etcd-io/raft, with the tick counts that its tests use. `random` always returns 0, so replace it
  * before you run a group. Otherwise all members time out together.
  */
-export const etcdSettings: Settings = {
+export const etcdSettings: RaftSettings = {
   electionTicks: 10,
   heartbeatTicks: 1,
   minElectionTicks: 10,
@@ -98,7 +98,7 @@ export const etcdSettings: Settings = {
  * The settings of raft-rs in TiKV. A tick is `raft-base-tick-interval`, 1 s. Source: tikv/tikv
  * components/raftstore/src/store/config.rs and peer.rs, defaults of master in August 2026.
  */
-export const tikvSettings: Settings = {
+export const tikvSettings: RaftSettings = {
   ...etcdSettings,
   heartbeatTicks: 2,
   preVote: true,

@@ -4,13 +4,13 @@ import {
   isLocalThread,
   isLocalType,
   isResponseType,
-  type Message,
   MessageType,
   newMessage,
   none,
+  type RaftMessage,
 } from './message';
 import type { RaftNode } from './node';
-import { Role } from './role';
+import { RaftRole } from './role';
 import { becomeFollower } from './roles/become';
 import { stepCandidate } from './roles/candidate';
 import { answerVote, refuseOldPreVote } from './roles/election';
@@ -24,7 +24,7 @@ import { isWellFormed } from './wellformed';
  * Handles one incoming message, and queues any responses in the node's outbox. Never throws, whatever the message
  * contains. Source: etcd-io/raft rawnode.go, Step.
  */
-export function step(node: RaftNode, message: Message): StepResult {
+export function step(node: RaftNode, message: RaftMessage): StepResult {
   const { type, from } = message;
   // Only the node's own storage threads may send "local" message types.
   if (!isLocalThread(from)) {
@@ -40,7 +40,7 @@ function isMember({ configuration }: RaftNode, id: number): boolean {
 }
 
 /** Handles a message whose sender needs no check, such as one that a node sends to itself. */
-export function stepTrusted(node: RaftNode, message: Message): StepResult {
+export function stepTrusted(node: RaftNode, message: RaftMessage): StepResult {
   if (!isWellFormed(node, message)) {
     node.settings.observer?.({ id: node.id, kind: 'malformed', message });
     return StepResult.Malformed;
@@ -59,7 +59,7 @@ export function stepTrusted(node: RaftNode, message: Message): StepResult {
     return StepResult.Ok;
   }
   if (node.leadership !== null) return stepLeader(node, node.leadership, message);
-  return node.role === Role.Follower ? stepFollower(node, message) : stepCandidate(node, message);
+  return node.role === RaftRole.Follower ? stepFollower(node, message) : stepCandidate(node, message);
 }
 
 /**
@@ -67,7 +67,7 @@ export function stepTrusted(node: RaftNode, message: Message): StepResult {
  * be ignored. This happens to a vote request during the current leader's lease, unless the request is part of a leader
  * transfer.
  */
-function handleNewerTerm(node: RaftNode, message: Message): boolean {
+function handleNewerTerm(node: RaftNode, message: RaftMessage): boolean {
   const { type, from, term } = message;
   const isVote = type === MessageType.Vote || type === MessageType.PreVote;
   if (isVote && message.context !== campaignTransfer && inLease(node)) {
@@ -90,7 +90,7 @@ function inLease({ settings, lead, electionElapsed }: RaftNode): boolean {
   return settings.checkQuorum && lead !== none && electionElapsed < settings.electionTicks;
 }
 
-function reportIgnoredVote(node: RaftNode, message: Message): void {
+function reportIgnoredVote(node: RaftNode, message: RaftMessage): void {
   const { id, term, vote, log, settings, electionElapsed } = node;
   const { lastIndex, lastTerm } = log;
   const leaseTicks = settings.electionTicks - electionElapsed;
@@ -101,7 +101,7 @@ function reportIgnoredVote(node: RaftNode, message: Message): void {
  * Handles a message from an older term. A stale pre-vote is refused, and most other messages are dropped. Source:
  * etcd-io/raft raft.go, Step.
  */
-function handleOlderTerm(node: RaftNode, message: Message): StepResult {
+function handleOlderTerm(node: RaftNode, message: RaftMessage): StepResult {
   const { checkQuorum, preVote, observer } = node.settings;
   const { type, from } = message;
   if ((checkQuorum || preVote) && (type === MessageType.Heartbeat || type === MessageType.App)) {

@@ -1,4 +1,4 @@
-import { type Message, MessageType, none } from './message';
+import { MessageType, none, type RaftMessage } from './message';
 import type { RaftNode } from './node';
 
 /**
@@ -6,7 +6,7 @@ import type { RaftNode } from './node';
  * not reach the handlers, which rely on the guarantees of the protocol. `App` is an append of entries, `Snap` a
  * snapshot, and `Prop` a proposal.
  */
-export function isWellFormed(node: RaftNode, message: Message): boolean {
+export function isWellFormed(node: RaftNode, message: RaftMessage): boolean {
   const { type, to, term, logTerm, index, commit, rejectHint } = message;
   if (to !== none && to !== node.id) return false;
   if (
@@ -47,7 +47,7 @@ export function isWellFormed(node: RaftNode, message: Message): boolean {
 }
 
 /** Returns true if a message comes from another node and has a term. */
-function isFromPeer({ id }: RaftNode, { from, term }: Message): boolean {
+function isFromPeer({ id }: RaftNode, { from, term }: RaftMessage): boolean {
   return from > 0 && from !== id && term > 0;
 }
 
@@ -56,7 +56,7 @@ function isNonNegativeInteger(value: number): boolean {
 }
 
 /** Returns true if the entries' indexes are consecutive after the message's index, and their terms never decrease. */
-function hasEntriesInOrder({ index, entries }: Message): boolean {
+function hasEntriesInOrder({ index, entries }: RaftMessage): boolean {
   let previousTerm = 0;
   let expectedIndex = index + 1;
   for (const entry of entries) {

@@ -3,21 +3,21 @@
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { countsForSpread, isByHost, refusalOfEmpty } from './filters';
-import type { KubernetesNode, NodeGroup, Pod, PodTerm } from './model';
-import type { Outcome, Workload } from './outcome';
+import type { KubernetesNode, KubernetesNodeGroup, Pod, PodTerm } from './model';
+import type { PodBatch, SchedulingOutcome } from './outcome';
 import { selects } from './selectors';
 
 /** Workloads that affect one another, in the order of their creation, with all Nodes. */
-export interface Problem {
-  readonly workloads: readonly Workload[];
-  readonly groups: readonly NodeGroup[];
+export interface SchedulingProblem {
+  readonly workloads: readonly PodBatch[];
+  readonly groups: readonly KubernetesNodeGroup[];
   readonly zoneOf: (node: KubernetesNode) => string;
 }
 
-export const nodeCount = (groups: readonly NodeGroup[]) => sum(groups.map(({ count }) => count));
+export const nodeCount = (groups: readonly KubernetesNodeGroup[]) => sum(groups.map(({ count }) => count));
 
 /** Returns the Nodes that would take the Pod if they were empty. */
-export function eligibleNodes(pod: Pod, groups: readonly NodeGroup[]): NodeGroup[] {
+export function eligibleNodes(pod: Pod, groups: readonly KubernetesNodeGroup[]): KubernetesNodeGroup[] {
   return groups.filter(({ node }) => !refusalOfEmpty(pod, node));
 }
 
@@ -26,10 +26,10 @@ export function eligibleNodes(pod: Pod, groups: readonly NodeGroup[]): NodeGroup
  * `earlier` are the bounds of the workloads before this one.
  */
 export function boundsOf(
-  problem: Problem,
-  { pod, count, runsOn }: Workload,
-  earlier: readonly Outcome[],
-): Outcome {
+  problem: SchedulingProblem,
+  { pod, count, runsOn }: PodBatch,
+  earlier: readonly SchedulingOutcome[],
+): SchedulingOutcome {
   const { workloads, groups, zoneOf } = problem;
   const total = count + runsOn.length;
   const eligible = eligibleNodes(pod, groups);
@@ -50,9 +50,10 @@ export function boundsOf(
           (node.labels.get(term.topologyKey) === zoneOf(node) && byZone.has(zoneOf(node))),
       ),
   );
-  const roomOn = ({ node }: NodeGroup) =>
+  const roomOn = ({ node }: KubernetesNodeGroup) =>
     runsOn.length > 0 ? total : Math.min(total, byHost?.maxSkew ?? total, mostPodsOn(pod, node));
-  const roomIn = (some: readonly NodeGroup[]) => sum(some.map((group) => group.count * roomOn(group)));
+  const roomIn = (some: readonly KubernetesNodeGroup[]) =>
+    sum(some.map((group) => group.count * roomOn(group)));
   // One zone is ahead of all others by the skew, or behind them.
   const skew = Math.min(total, overZones?.maxSkew ?? total);
   const [most, least] = [
@@ -83,7 +84,7 @@ export function boundsOf(
       )
     : nodeCount(eligible) >= sum(workloads.slice(0, earlier.length + 1).map((one) => one.count));
   const mostOnNode = Math.max(0, ...eligible.map((group) => Math.min(most, roomOn(group))));
-  const perNode = (pods: number, some: readonly NodeGroup[]) =>
+  const perNode = (pods: number, some: readonly KubernetesNodeGroup[]) =>
     Math.ceil(pods / (nodeCount(some) || Infinity));
   // Pods that run already may be on Nodes that take no new one.
   const crowded = Math.max(

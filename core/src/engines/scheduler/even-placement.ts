@@ -1,17 +1,17 @@
 /** Finds one allowed placement that shares Nodes as little as it can. */
 
 import { sum } from '../../base/collections/sum';
-import type { Problem } from './bounds';
+import type { SchedulingProblem } from './bounds';
 import { nodeFilter } from './filters';
-import type { KubernetesNode, NodeGroup, Pod } from './model';
-import type { Workload } from './outcome';
+import type { KubernetesNode, KubernetesNodeGroup, Pod } from './model';
+import type { PodBatch } from './outcome';
 
 /**
  * Returns the Nodes of each workload's new Pods. A Pod takes the Node, and then the zone, with the fewest Pods of its kind.
  * That is not always the best choice, so compare the result with `leastOnFullestNode`.
  */
-export function evenPlacement<Own extends Workload>(
-  { workloads, groups, zoneOf }: Problem & { readonly workloads: readonly Own[] },
+export function evenPlacement<Own extends PodBatch>(
+  { workloads, groups, zoneOf }: SchedulingProblem & { readonly workloads: readonly Own[] },
   kindOf: (workload: Own) => unknown,
 ): ReadonlyMap<Own, readonly KubernetesNode[]> {
   const all: readonly Own[] = workloads;
@@ -23,11 +23,11 @@ export function evenPlacement<Own extends Workload>(
   return new Map(
     all.map((workload) => {
       const alike = new Set<Pod>(all.flatMap((one) => (kindOf(one) === kindOf(workload) ? one.pod : [])));
-      const onNode = ({ pods }: NodeGroup) => pods.filter((pod) => alike.has(pod)).length;
+      const onNode = ({ pods }: KubernetesNodeGroup) => pods.filter((pod) => alike.has(pod)).length;
       const nodes: KubernetesNode[] = [];
       while (nodes.length < workload.count) {
         const byZone = new Map<string, number>();
-        const inZone = ({ node }: NodeGroup) => byZone.get(zoneOf(node)) ?? 0;
+        const inZone = ({ node }: KubernetesNodeGroup) => byZone.get(zoneOf(node)) ?? 0;
         for (const slot of slots) byZone.set(zoneOf(slot.node), inZone(slot) + onNode(slot));
         const refusalOf = nodeFilter(workload.pod, slots);
         const [best] = slots

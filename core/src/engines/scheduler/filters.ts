@@ -8,21 +8,22 @@ import { sum } from '../../base/collections/sum';
 import {
   hostnameKey,
   type KubernetesNode,
-  type NodeGroup,
+  type KubernetesNodeGroup,
   type Pod,
   type PodTerm,
-  type Refusal,
+  type SchedulingRefusal,
   type SpreadTerm,
 } from './model';
 import { allows, isClosedTo, selects, untoleratedTaint } from './selectors';
 
-type Filter = (group: NodeGroup) => Refusal | undefined;
+type Filter = (group: KubernetesNodeGroup) => SchedulingRefusal | undefined;
 
 /** Returns a function that says why one of `groups` refuses the Pod, or undefined if the Pod may run there. */
-export function nodeFilter(pod: Pod, groups: readonly NodeGroup[]): Filter {
+export function nodeFilter(pod: Pod, groups: readonly KubernetesNodeGroup[]): Filter {
   const byHostFirst = pod.spread.toSorted((a, b) => Number(isByHost(b)) - Number(isByHost(a)));
   const filters = [
-    ({ node, pods }: NodeGroup) => refusalOfEmpty(pod, node) || lackOfResources([pod, ...pods], node),
+    ({ node, pods }: KubernetesNodeGroup) =>
+      refusalOfEmpty(pod, node) || lackOfResources([pod, ...pods], node),
     ...antiAffinityFilters(pod, groups),
     ...affinityFilters(pod, groups),
     ...byHostFirst.map((term) => spreadFilter(pod, term, groups)),
@@ -41,7 +42,7 @@ export function isByHost({ topologyKey }: PodTerm): boolean {
 }
 
 /** Returns why a Node refuses the Pod wherever the other Pods are, or false. */
-export const refusalOfEmpty = rememberedPair((pod: Pod, node: KubernetesNode): Refusal | false => {
+export const refusalOfEmpty = rememberedPair((pod: Pod, node: KubernetesNode): SchedulingRefusal | false => {
   if (!allows(pod.allowedNodes, node)) return { filter: 'node-selector' };
   if (pod.volume && !allows([pod.volume], node)) return { filter: 'volume' };
   if (isClosedTo(pod, node)) return { filter: 'closed' };
@@ -52,26 +53,26 @@ export const refusalOfEmpty = rememberedPair((pod: Pod, node: KubernetesNode): R
 });
 
 /** The first of `pods` is the new one. A resource that it does not request cannot refuse it. */
-function lackOfResources(pods: readonly Pod[], node: KubernetesNode): Refusal | undefined {
+function lackOfResources(pods: readonly Pod[], node: KubernetesNode): SchedulingRefusal | undefined {
   const lacks = (name: 'cpuCores' | 'memoryBytes') =>
     Boolean(pods[0]?.[name]) && sum(pods.map((one) => one[name])) > (node[name] ?? Infinity) + 1e-6;
   return lacks('cpuCores') ? { filter: 'cpu' } : lacks('memoryBytes') ? { filter: 'memory' } : undefined;
 }
 
 /** Each Node of a group is a domain of its own by its host name, so the group then stands for the domain. */
-function domainOf(term: PodTerm, group: NodeGroup): NodeGroup | string | undefined {
+function domainOf(term: PodTerm, group: KubernetesNodeGroup): KubernetesNodeGroup | string | undefined {
   const value = group.node.labels.get(term.topologyKey);
   return value !== undefined && isByHost(term) ? group : value;
 }
 
-function domainsWith(term: PodTerm, groups: readonly NodeGroup[], matches: (pod: Pod) => boolean) {
+function domainsWith(term: PodTerm, groups: readonly KubernetesNodeGroup[], matches: (pod: Pod) => boolean) {
   return new Set<ReturnType<typeof domainOf>>(
     groups.flatMap((group) => (group.pods.some(matches) ? (domainOf(term, group) ?? []) : [])),
   );
 }
 
 /** An anti-affinity works in both directions: it also keeps later Pods away from the Pod that has it. */
-function antiAffinityFilters(pod: Pod, groups: readonly NodeGroup[]): Filter[] {
+function antiAffinityFilters(pod: Pod, groups: readonly KubernetesNodeGroup[]): Filter[] {
   const avoiding = (term: PodTerm, matches: (other: Pod) => boolean): Filter => {
     const taken = domainsWith(term, groups, matches);
     return (group) => (taken.has(domainOf(term, group)) ? { filter: 'anti-affinity', term } : undefined);
@@ -88,7 +89,7 @@ function antiAffinityFilters(pod: Pod, groups: readonly NodeGroup[]): Filter[] {
 }
 
 /** Only a Pod that all terms select counts. The first Pod of a set that attracts itself may run anywhere. */
-function affinityFilters(pod: Pod, groups: readonly NodeGroup[]): Filter[] {
+function affinityFilters(pod: Pod, groups: readonly KubernetesNodeGroup[]): Filter[] {
   const matches = (other: Pod) => pod.affinity.every((term) => selects(term, other));
   const wanted = pod.affinity.map((term) => ({ term, domains: domainsWith(term, groups, matches) }));
   const isFirst = matches(pod) && wanted.every(({ domains }) => domains.size === 0);
@@ -109,7 +110,7 @@ export function countsForSpread(pod: Pod, term: SpreadTerm, node: KubernetesNode
   );
 }
 
-function spreadFilter(pod: Pod, term: SpreadTerm, groups: readonly NodeGroup[]): Filter {
+function spreadFilter(pod: Pod, term: SpreadTerm, groups: readonly KubernetesNodeGroup[]): Filter {
   const counted = groups.filter(({ node }) => countsForSpread(pod, term, node));
   const counts = new Map<ReturnType<typeof domainOf>, number>();
   for (const group of counted) {

@@ -1,6 +1,6 @@
 /** Defines what the hard filters of kube-scheduler read of a Pod and of a Node. */
 
-export type Labels = ReadonlyMap<string, string>;
+export type KubernetesLabels = ReadonlyMap<string, string>;
 
 /** The label whose value differs on every Node. */
 export const hostnameKey = 'kubernetes.io/hostname';
@@ -29,7 +29,7 @@ export interface Toleration extends Taint {
 /** A Kubernetes Node. A field that the input does not show is absent, and then refuses no Pod. */
 export interface KubernetesNode {
   readonly name: string;
-  readonly labels: Labels;
+  readonly labels: KubernetesLabels;
   readonly taints?: readonly Taint[] | undefined;
   /** The allocatable resources. */
   readonly cpuCores?: number | undefined;
@@ -60,7 +60,7 @@ export interface SpreadTerm extends PodTerm {
 /** The hard constraints of a Pod. Preferences are left out, because they prove nothing. */
 export interface Pod {
   readonly namespace: string;
-  readonly labels: Labels;
+  readonly labels: KubernetesLabels;
   /** What the node selector and the required node affinity allow together. */
   readonly allowedNodes: AllowedNodes;
   readonly tolerations: readonly Toleration[];
@@ -75,7 +75,7 @@ export interface Pod {
 }
 
 /** `count` Nodes that differ from `node` only in their names. Each of them runs `pods`. */
-export interface NodeGroup {
+export interface KubernetesNodeGroup {
   readonly node: KubernetesNode;
   readonly count: number;
   readonly pods: readonly Pod[];
@@ -97,11 +97,11 @@ export const filterNames = [
   'spread',
 ] as const;
 
-export interface Refusal {
+export interface SchedulingRefusal {
   readonly filter: (typeof filterNames)[number];
   /** The constraint that refuses. An anti-affinity may be that of a Pod that runs already. */
   readonly term?: PodTerm;
   readonly taint?: Taint;
   /** For a spread: the Nodes of the domain with the fewest Pods. Empty if there are fewer domains than `minDomains`. */
-  readonly emptiest?: readonly NodeGroup[];
+  readonly emptiest?: readonly KubernetesNodeGroup[];
 }

@@ -1,9 +1,9 @@
 /** Defines the Pods to place, and what holds for them in every placement. */
 
-import type { Pod, Refusal } from './model';
+import type { Pod, SchedulingRefusal } from './model';
 
 /** Equal Pods that are created one after another. */
-export interface Workload {
+export interface PodBatch {
   readonly pod: Pod;
   /** The number of Pods that have no Node yet. */
   readonly count: number;
@@ -11,20 +11,20 @@ export interface Workload {
   readonly runsOn: readonly string[];
 }
 
-export interface Range {
+export interface CountRange {
   readonly least: number;
   readonly most: number;
 }
 
-export interface ZoneCount extends Range {
+export interface ZoneCount extends CountRange {
   /** The count in the most even of the allowed placements. */
   readonly even: number;
 }
 
-export interface Outcome {
-  readonly pending: Range;
+export interface SchedulingOutcome {
+  readonly pending: CountRange;
   /** Why a Pod stays Pending: the refusal of the Node that passes the most filters. */
-  readonly refusal?: Refusal | undefined;
+  readonly refusal?: SchedulingRefusal | undefined;
   /** The Pods in each zone that may take one. Nodes without a zone have the empty name. */
   readonly zones: ReadonlyMap<string, ZoneCount>;
   /** No Node runs more of these Pods. */

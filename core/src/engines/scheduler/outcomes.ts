@@ -3,21 +3,21 @@
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
-import { boundsOf, type Problem } from './bounds';
+import { boundsOf, type SchedulingProblem } from './bounds';
 import { isByHost, refusalOfEmpty } from './filters';
-import { hostnameKey, type KubernetesNode, type NodeGroup, type Pod } from './model';
-import type { Outcome, Workload } from './outcome';
+import { hostnameKey, type KubernetesNode, type KubernetesNodeGroup, type Pod } from './model';
+import type { PodBatch, SchedulingOutcome } from './outcome';
 import { isAmple, searchOutcomes } from './search';
 import { allows, selects, untoleratedTaint } from './selectors';
 
 const termsOf = ({ affinity, antiAffinity, spread }: Pod) => [...affinity, ...antiAffinity, ...spread];
 
 /** Returns the outcome of each workload. Each needs its own `Pod` object. */
-export function outcomesOf(problem: Problem): ReadonlyMap<Workload, Outcome | undefined> {
+export function outcomesOf(problem: SchedulingProblem): ReadonlyMap<PodBatch, SchedulingOutcome | undefined> {
   return new Map(
     independentParts(problem).flatMap((workloads) => {
       const part = { ...problem, workloads };
-      const bounds: Outcome[] = [];
+      const bounds: SchedulingOutcome[] = [];
       for (const workload of workloads) bounds.push(boundsOf(part, workload, bounds));
       const outcomes = bounds.every(({ isComplete }) => isComplete) ? bounds : searchOutcomes(part, bounds);
       return workloads.map((workload, index) => [workload, outcomes[index]] as const);
@@ -26,12 +26,12 @@ export function outcomesOf(problem: Problem): ReadonlyMap<Workload, Outcome | un
 }
 
 /** Splits the workloads where they neither select one another nor compete for the resources of a Node. */
-function independentParts(problem: Problem): Workload[][] {
+function independentParts(problem: SchedulingProblem): PodBatch[][] {
   const { workloads, groups } = problem;
-  const mayUse = (pod: Pod, { node, pods }: NodeGroup) =>
+  const mayUse = (pod: Pod, { node, pods }: KubernetesNodeGroup) =>
     pod.cpuCores + pod.memoryBytes > 0 && (pods.includes(pod) || !refusalOfEmpty(pod, node));
-  const mostOnNode = remembered((workload: Workload) => boundsOf(problem, workload, []).mostOnNode);
-  const mayRunOut = (group: NodeGroup, resource: 'cpuCores' | 'memoryBytes') =>
+  const mostOnNode = remembered((workload: PodBatch) => boundsOf(problem, workload, []).mostOnNode);
+  const mayRunOut = (group: KubernetesNodeGroup, resource: 'cpuCores' | 'memoryBytes') =>
     sum(
       workloads.map((one) =>
         mayUse(one.pod, group) ? one.pod[resource] * (mostOnNode(one) + one.runsOn.length) : 0,
@@ -44,7 +44,7 @@ function independentParts(problem: Problem): Workload[][] {
   const affects = (one: Pod, other: Pod) =>
     termsOf(one).some((term) => selects(term, other)) ||
     scarce.some((group) => mayUse(one, group) && mayUse(other, group));
-  let parts: Workload[][] = [];
+  let parts: PodBatch[][] = [];
   for (const workload of workloads) {
     const linked = parts.filter((part) =>
       part.some(({ pod }) => affects(pod, workload.pod) || affects(workload.pod, pod)),
@@ -58,8 +58,8 @@ function independentParts(problem: Problem): Workload[][] {
 /** Returns the Nodes with their running Pods, in groups that no filter and no zone tells apart. */
 export function groupNodes(
   nodes: readonly KubernetesNode[],
-  { workloads, zoneOf }: Omit<Problem, 'groups'>,
-): NodeGroup[] {
+  { workloads, zoneOf }: Omit<SchedulingProblem, 'groups'>,
+): KubernetesNodeGroup[] {
   const pods = workloads.map(({ pod }) => pod);
   const keys = [
     ...new Set(pods.flatMap(termsOf).flatMap((term) => (isByHost(term) ? [] : term.topologyKey))),

@@ -2,17 +2,23 @@
 
 import { cached } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { eligibleNodes, type Problem } from './bounds';
+import { eligibleNodes, type SchedulingProblem } from './bounds';
 import { isByHost, nodeFilter, refusalOfEmpty } from './filters';
-import { filterNames, type KubernetesNode, type NodeGroup, type Pod, type Refusal } from './model';
-import type { Outcome, Workload } from './outcome';
+import {
+  filterNames,
+  type KubernetesNode,
+  type KubernetesNodeGroup,
+  type Pod,
+  type SchedulingRefusal,
+} from './model';
+import type { PodBatch, SchedulingOutcome } from './outcome';
 import { selects } from './selectors';
 
 /** The search extends at most so many placements, which takes some tenths of a second. */
 const maxSteps = 6000;
 
 /** A group with a name that is the same for equal Nodes with equal Pods. A placement lists them sorted by it. */
-interface Slot extends NodeGroup {
+interface Slot extends KubernetesNodeGroup {
   readonly name: string;
 }
 type Placement = readonly Slot[];
@@ -21,7 +27,7 @@ type Placement = readonly Slot[];
  * Returns true if a group has an empty Node for every Pod that may use it. Sharing one of its Nodes then changes no later
  * choice, unless an affinity asks for it.
  */
-export function isAmple({ node, count, pods }: NodeGroup, workloads: readonly Workload[]): boolean {
+export function isAmple({ node, count, pods }: KubernetesNodeGroup, workloads: readonly PodBatch[]): boolean {
   return (
     pods.length === 0 &&
     !workloads.some(({ pod }) => pod.affinity.some(isByHost)) &&
@@ -30,7 +36,10 @@ export function isAmple({ node, count, pods }: NodeGroup, workloads: readonly Wo
 }
 
 /** Returns the outcome of each workload. `bounds` stand in where the search reaches its limit. */
-export function searchOutcomes(problem: Problem, bounds: readonly Outcome[]): Outcome[] {
+export function searchOutcomes(
+  problem: SchedulingProblem,
+  bounds: readonly SchedulingOutcome[],
+): SchedulingOutcome[] {
   const { workloads, groups } = problem;
   const ample = new Set(groups.filter((group) => isAmple(group, workloads)).map(({ node }) => node));
   const width = Math.ceil(maxSteps / (sum(workloads.map(({ count }) => count)) || 1));
@@ -39,7 +48,7 @@ export function searchOutcomes(problem: Problem, bounds: readonly Outcome[]): Ou
   return workloads.flatMap((workload, index) => {
     const { pod, count } = workload;
     const stuck: Placement[] = [];
-    let refusal: Refusal | undefined;
+    let refusal: SchedulingRefusal | undefined;
     for (let step = 0; step < count; step++) {
       if (placements.length > width) {
         const stride = Math.ceil(placements.length / width);
@@ -102,17 +111,19 @@ function mayShare(pod: Pod, placement: Placement, ample: ReadonlySet<KubernetesN
 }
 
 /** Returns the refusal of the Node that passes the most filters. */
-export function furthestRefusal(refusals: readonly (Refusal | undefined)[]): Refusal | undefined {
-  const rank = ({ filter, term }: Refusal) =>
+export function furthestRefusal(
+  refusals: readonly (SchedulingRefusal | undefined)[],
+): SchedulingRefusal | undefined {
+  const rank = ({ filter, term }: SchedulingRefusal) =>
     2 * filterNames.indexOf(filter) + Number(term !== undefined && !isByHost(term));
   return refusals.flatMap((one) => one ?? []).sort((a, b) => rank(b) - rank(a))[0];
 }
 
 function outcomeOf(
-  { groups, zoneOf }: Problem,
-  { pod, count, runsOn }: Workload,
+  { groups, zoneOf }: SchedulingProblem,
+  { pod, count, runsOn }: PodBatch,
   placements: readonly Placement[],
-): Outcome {
+): SchedulingOutcome {
   const used = [...eligibleNodes(pod, groups), ...groups.filter(({ pods }) => pods.includes(pod))];
   const zones = [...new Set(used.map(({ node }) => zoneOf(node)))];
   const distinct = new Map<string, number[]>();

@@ -28,15 +28,15 @@ import { chooseCluster } from '../../workspace/choose-cluster';
 import type { InputFile } from '../../workspace/files';
 import { agedTo } from '../../workspace/workspace';
 import type { Accepted, Rejection } from './attempt';
-import { type Role, roles } from './catalogue';
+import { type DesignRole, roles } from './catalogue';
 import { pdTimestampProblem } from './pd-limit';
 import type { Wish } from './wish';
 import { simulatingWorst, withoutProgress } from './worst-failure';
 
 /** The reason why a design is refused, with hints on what the search should change. */
-export interface Refused extends Pick<Rejection, 'cause' | 'reason'> {
+export interface RefusedDesign extends Pick<Rejection, 'cause' | 'reason'> {
   /** The role for which another machine may help. */
-  readonly role?: Role;
+  readonly role?: DesignRole;
   /** The least memory that the machine of `role` needs for all of its processes. */
   readonly memoryBytes?: number;
   /** True if more stores on the same kind of machine would help. */
@@ -60,7 +60,7 @@ export function* acceptOrRefuse(
   files: readonly InputFile[],
   wish: Wish,
   knownCodes: ReadonlySet<string> = new Set(),
-): Steps<Accepted | Refused> {
+): Steps<Accepted | RefusedDesign> {
   const { language, horizon } = wish.options;
   // The slow rules judge a whole year, which says nothing about a trial for fewer months.
   const analysis = analyse(files, {
@@ -155,7 +155,7 @@ export function latencyProblem(described: Description): Message | undefined {
   return judged?.status === 'missed' ? judged.message : undefined;
 }
 
-function refusalOf({ code, message: problem }: Finding): Refused {
+function refusalOf({ code, message: problem }: Finding): RefusedDesign {
   const reason = message(messages.finding, { problem, code });
   if (code === 'plan/p99-too-low') return { cause: 'p99', reason };
   if (code === 'resources/regions-per-store') return { cause: 'other', reason, needsStores: true };
@@ -170,14 +170,14 @@ function refusalOf({ code, message: problem }: Finding): Refused {
 function memoryShortageOf(
   described: Description,
   month: number,
-): Pick<Refused, 'role' | 'memoryBytes'> | undefined {
+): Pick<RefusedDesign, 'role' | 'memoryBytes'> | undefined {
   const exceededBudget = memoryBudgetsOf(described, month).find(({ status }) => status === 'failed');
   const role = roles.find((candidate) => exceededBudget?.components.map(roleOf).includes(candidate));
   return exceededBudget && role && { role, memoryBytes: exceededBudget.neededBytes.mid };
 }
 
 /** Returns a refusal if the cluster misses `objectives.survive`, or if unknown locations leave that undecided. */
-function* checkSurvival(described: Description): Steps<Refused | undefined> {
+function* checkSurvival(described: Description): Steps<RefusedDesign | undefined> {
   const [judged] = yield* withoutProgress(
     judgingObjectives(described, 0, { only: ['survive'], depth: 'sample' }),
   );
@@ -194,7 +194,7 @@ function* checkSurvival(described: Description): Steps<Refused | undefined> {
 }
 
 /** Returns a refusal if the cluster misses `objectives.rto`. A recovery that is too late is simulated for its usual time. */
-function* checkRecovery(described: Description, wish: Wish): Steps<Refused | undefined> {
+function* checkRecovery(described: Description, wish: Wish): Steps<RefusedDesign | undefined> {
   const [rto] = wish.plan.objectives.rto
     ? yield* withoutProgress(judgingObjectives(described, 0, { only: ['rto'] }))
     : [];

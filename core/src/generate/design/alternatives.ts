@@ -6,7 +6,7 @@
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { costMessage, type Rejection } from './attempt';
-import type { Candidate } from './candidate';
+import type { DesignCandidate } from './candidate';
 import { costOf } from './catalogue';
 import { MachineSearch } from './machine-search';
 import { mayShare, storesFor } from './sharing';
@@ -28,7 +28,7 @@ const messages = {
 /** The searches here may use the whole CPU limit of a node. */
 const fullCpuShare = 1;
 
-export function* alternativesOf(wish: Wish, candidate: Candidate | undefined): Steps<Rejection[]> {
+export function* alternativesOf(wish: Wish, candidate: DesignCandidate | undefined): Steps<Rejection[]> {
   if (candidate === undefined || candidate.isAllShared) return [];
   const isolationRejections = yield* withoutIsolation(wish, candidate);
   if (wish.options.platform === 'kubernetes') return isolationRejections;
@@ -43,7 +43,7 @@ export function* alternativesOf(wish: Wish, candidate: Candidate | undefined): S
  * Counts the TiKV machines that the design would need without `isolation-level`. That is never chosen: if one failure
  * domain has two copies of a Region, losing the domain takes the Region offline.
  */
-function* withoutIsolation(wish: Wish, candidate: Candidate): Steps<Rejection[]> {
+function* withoutIsolation(wish: Wish, candidate: DesignCandidate): Steps<Rejection[]> {
   const { level, domains, replicas, nodes } = candidate;
   // Isolation costs machines only if there are exactly as many failure domains as copies. With more domains, PD repairs
   // into a spare one. With fewer, the design sets no isolation.
@@ -63,7 +63,7 @@ function* withoutIsolation(wish: Wish, candidate: Candidate): Steps<Rejection[]>
 }
 
 /** Reports the saving from running PD on TiDB's machines. Reports nothing if the plan already allows it. */
-function* withPdShared(wish: Wish, candidate: Candidate): Steps<Rejection[]> {
+function* withPdShared(wish: Wish, candidate: DesignCandidate): Steps<Rejection[]> {
   if (mayShare(wish, 'pd')) return [];
   const sharedChoice = yield* new MachineSearch(
     wish,
@@ -82,7 +82,7 @@ function* withPdShared(wish: Wish, candidate: Candidate): Steps<Rejection[]> {
 }
 
 /** Reports that TiKV's machine is large enough for several stores, unless the plan already allows several. */
-function withSeveralStores(wish: Wish, { nodes }: Candidate): Rejection[] {
+function withSeveralStores(wish: Wish, { nodes }: DesignCandidate): Rejection[] {
   const { machine } = nodes.tikv;
   const stores = storesFor(machine);
   if (stores === 1 || mayShare(wish, 'tikv')) return [];

@@ -12,17 +12,17 @@ import { hasTiFlashTables } from '../../model/sizing/subject';
 import { exampleRegions, type NamedLayout, namedLayouts } from '../new/named-layouts';
 import { defaultCopies } from '../new/wishes';
 import { exampleZones, sitesInOrder } from './application-zone';
-import type { Role } from './catalogue';
+import type { DesignRole } from './catalogue';
 import { mayShare } from './sharing';
 import { hasPrices, survivalOf, survivedLevelOf, type Wish } from './wish';
 
-export type Domain = Pick<PlannedZone, 'zone' | 'region'> & { readonly rack?: string };
+export type DesignDomain = Pick<PlannedZone, 'zone' | 'region'> & { readonly rack?: string };
 
 export interface Arrangement {
   /** The level over which the copies are spread. For `host`, the whole cluster is in one zone. */
   readonly level: 'host' | 'rack' | 'zone' | 'region';
   /** The racks, zones or regions of the cluster. For the level `host`, this is its only zone. */
-  readonly domains: readonly Domain[];
+  readonly domains: readonly DesignDomain[];
   readonly replicas: number;
   /** True if PD runs on TiDB's machines. */
   readonly isPdShared?: boolean;
@@ -34,7 +34,7 @@ export interface Arrangement {
   readonly isIsolatedByHost?: boolean;
   readonly tiflash?: TiFlashNodes;
   /** The companions (TiProxy, TiCDC) that the plan asks for. */
-  readonly companions?: readonly Role[];
+  readonly companions?: readonly DesignRole[];
 }
 
 /** The minimum numbers of TiFlash nodes. With Compute Nodes, the data is in S3 and `stores` counts Write Nodes. */
@@ -66,7 +66,7 @@ export function spreadLevel(wish: Wish): Arrangement['level'] | undefined {
  * Returns the usable failure domains of `level`, from the plan's `sites` or with example names. Prefers zones in one
  * region, because each write waits for a second zone.
  */
-export function domainsOf(wish: Wish, level: Arrangement['level']): readonly Domain[] {
+export function domainsOf(wish: Wish, level: Arrangement['level']): readonly DesignDomain[] {
   const sites = sitesInOrder(wish);
   if (sites.length === 0)
     return exampleZones(wish, level === 'host' ? 1 : defaultCopies).map((zone, index) => ({
@@ -126,7 +126,7 @@ export function arrangementsOf(wish: Wish, replicaCounts: readonly number[]): Ar
 }
 
 /** Returns a domain for each copy of a layout. A site with two shares is listed a second time, after all sites. */
-function domainsByShare(wish: Wish, { regions }: NamedLayout): Domain[] {
+function domainsByShare(wish: Wish, { regions }: NamedLayout): DesignDomain[] {
   const sites = regions.flatMap((shares, index) =>
     shares.map((share) => ({ share, region: exampleRegions[index] ?? '' })),
   );
@@ -134,12 +134,12 @@ function domainsByShare(wish: Wish, { regions }: NamedLayout): Domain[] {
   const domains = sites.map(({ region }, index) => ({ zone: zones[index] ?? '', region }));
   return [
     ...domains,
-    ...domains.flatMap((domain, index) => Array<Domain>((sites[index]?.share ?? 1) - 1).fill(domain)),
+    ...domains.flatMap((domain, index) => Array<DesignDomain>((sites[index]?.share ?? 1) - 1).fill(domain)),
   ];
 }
 
 /** Returns three racks in the first zone. */
-function racksOf(wish: Wish): Domain[] {
+function racksOf(wish: Wish): DesignDomain[] {
   return domainsOf(wish, 'host').flatMap((site) =>
     Array.from({ length: defaultCopies }, (_, index) => ({ ...site, rack: `rack${index + 1}` })),
   );
@@ -164,7 +164,7 @@ export function versionOf({ plan }: Wish): string {
 }
 
 /** Returns the roles for which the search chooses machines. The monitoring machine is chosen after the search. */
-export function rolesOf({ isPdShared, tiflash, companions = [] }: Arrangement): Role[] {
+export function rolesOf({ isPdShared, tiflash, companions = [] }: Arrangement): DesignRole[] {
   return [
     'tikv',
     'tidb',
@@ -180,7 +180,7 @@ export function rolesOf({ isPdShared, tiflash, companions = [] }: Arrangement): 
  */
 export function minMachineCount(
   { domains, replicas: copies, isPdShared, tiflash }: Arrangement,
-  role: Role,
+  role: DesignRole,
 ): number {
   if (role === 'tiflash') return tiflash === undefined ? 0 : tiflash.stores + tiflash.computeNodes;
   if (role === 'tikv') return domains.length * Math.ceil(copies / domains.length);

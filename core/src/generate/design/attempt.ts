@@ -10,7 +10,7 @@ import type { Description } from '../../model/description/describe';
 import type { Design } from '../../model/results/design-result';
 import type { SizeResult } from '../../model/results/size-result';
 import type { InputFile } from '../../workspace/files';
-import type { Candidate } from './candidate';
+import type { DesignCandidate } from './candidate';
 import type { Wish } from './wish';
 
 export interface Rejection {
@@ -62,7 +62,7 @@ export interface FoundDesign extends Accepted {
     | 'waits'
   >;
   /** The arrangement and the machines of a new cluster. Undefined if the design adds nodes to today's cluster. */
-  readonly candidate?: Candidate;
+  readonly candidate?: DesignCandidate;
   /** Set if the scheduler's engine cannot tell whether all Pods start on the design's pools. */
   readonly undecidedStart?: Message | undefined;
   /** Notes from the search, such as the keys of the plan that it did not use. */
@@ -70,7 +70,7 @@ export interface FoundDesign extends Accepted {
 }
 
 /** Says what a note of a search is about. `remarks.ts` gives each kind its place on a screen. */
-export type NoteKind =
+export type DesignNoteKind =
   | 'analytics'
   | 'compute-pods'
   | 'dropped-keys'
@@ -86,23 +86,26 @@ export type NoteKind =
   | 'unused-keys';
 
 interface SearchNote {
-  readonly kind: NoteKind;
+  readonly kind: DesignNoteKind;
   readonly text: Message;
 }
 
 /** Returns a note for each of the texts that apply. */
-export function notesOf(kind: NoteKind, ...texts: readonly (Message | false | undefined)[]): SearchNote[] {
+export function notesOf(
+  kind: DesignNoteKind,
+  ...texts: readonly (Message | false | undefined)[]
+): SearchNote[] {
   return texts.flatMap((text) => (text ? { kind, text } : []));
 }
 
 /** The result of one search. `found` is absent if no design meets the wish. */
-export interface Attempt {
+export interface DesignAttempt {
   readonly found?: FoundDesign;
   /** The rejected options. If no design was found, the first one gives the reason. */
   readonly rejected: readonly Rejection[];
 }
 
-export type Search = (wish: Wish) => Steps<Attempt>;
+export type DesignSearch = (wish: Wish) => Steps<DesignAttempt>;
 
 const messages = {
   USD: tr('{cost} USD a month'),

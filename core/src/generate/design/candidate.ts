@@ -8,32 +8,34 @@ import { sum } from '../../base/collections/sum';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 import type { Component } from '../../model/results/size-result';
 import { type Arrangement, rolesOf } from './arrangements';
-import { costOf, type Role, roles } from './catalogue';
+import { costOf, type DesignRole, roles } from './catalogue';
 import { nodesPerMachineOf } from './sharing';
 import type { Wish } from './wish';
 
 /** The kind and the number of machines for one role. */
-export interface Choice {
+export interface MachineChoice {
   readonly machine: CatalogueMachine;
   /** The number of machines. They are spread evenly over the failure domains, and the first domains take the remainder. */
   readonly count: number;
 }
 
-export interface Candidate extends Arrangement {
+export interface DesignCandidate extends Arrangement {
   /**
    * The choice for each role. If PD runs on TiDB's machines, its choice is TiDB's machine with a count of 0.
    * With `isAllShared`, TiDB's count is 0 too.
    * TiFlash's Write and Compute Nodes use one kind of machine.
    */
-  readonly nodes: Readonly<Record<'tikv' | 'tidb' | 'pd', Choice> & Partial<Record<Role, Choice>>>;
+  readonly nodes: Readonly<
+    Record<'tikv' | 'tidb' | 'pd', MachineChoice> & Partial<Record<DesignRole, MachineChoice>>
+  >;
 }
 
 /** Builds a candidate from a choice for each role. Returns undefined if a role of the arrangement has no choice. */
 export function candidateOf(
   arrangement: Arrangement,
-  choiceOf: (role: Role) => Choice | undefined,
-): Candidate | undefined {
-  const nodes: Partial<Record<Role, Choice>> = {};
+  choiceOf: (role: DesignRole) => MachineChoice | undefined,
+): DesignCandidate | undefined {
+  const nodes: Partial<Record<DesignRole, MachineChoice>> = {};
   for (const role of rolesOf(arrangement)) {
     const choice = choiceOf(role);
     if (choice === undefined) return undefined;
@@ -44,7 +46,7 @@ export function candidateOf(
   return tikv && tidb && pd && { ...arrangement, nodes: { ...nodes, tikv, tidb, pd } };
 }
 
-export function choicesOf({ nodes }: Candidate): (Choice & { readonly role: Role })[] {
+export function choicesOf({ nodes }: DesignCandidate): (MachineChoice & { readonly role: DesignRole })[] {
   return roles.flatMap((role) => {
     const choice = nodes[role];
     return choice === undefined ? [] : [{ ...choice, role }];
@@ -52,8 +54,8 @@ export function choicesOf({ nodes }: Candidate): (Choice & { readonly role: Role
 }
 
 /** The nodes of one component, and the machines that they run on. */
-export interface NodeGroup {
-  readonly role: Role;
+export interface DesignedNodes {
+  readonly role: DesignRole;
   readonly component: Component;
   readonly machine: CatalogueMachine;
   /**
@@ -66,11 +68,11 @@ export interface NodeGroup {
   readonly cost: number;
 }
 
-export function nodeGroupsOf(wish: Wish, candidate: Candidate): NodeGroup[] {
+export function nodeGroupsOf(wish: Wish, candidate: DesignCandidate): DesignedNodes[] {
   return choicesOf(candidate).flatMap(({ role, machine, count }) => {
     const besideTikv = role === 'tidb' && candidate.isAllShared ? candidate.nodes.tikv.count : undefined;
     const nodeCount = role === 'pd' ? candidate.replicas : besideTikv;
-    const group = (component: Component, machines: number, paidMachines = machines): NodeGroup => ({
+    const group = (component: Component, machines: number, paidMachines = machines): DesignedNodes => ({
       role,
       component,
       machine,
@@ -91,6 +93,6 @@ export function nodeGroupsOf(wish: Wish, candidate: Candidate): NodeGroup[] {
 }
 
 /** Returns the monthly cost of all machines of a candidate. */
-export function machineCost(wish: Wish, candidate: Candidate): number {
+export function machineCost(wish: Wish, candidate: DesignCandidate): number {
   return sum(nodeGroupsOf(wish, candidate).map(({ cost }) => cost));
 }

@@ -6,9 +6,9 @@ import { gib, hoursPerMonth } from '../../base/units/factors';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 
 export const roles = ['tikv', 'tidb', 'pd', 'tiflash', ...companionRoles] as const;
-export type Role = (typeof roles)[number];
+export type DesignRole = (typeof roles)[number];
 
-export type Hardware = Pick<
+export type CatalogueHardware = Pick<
   CatalogueMachine,
   'cpuCores' | 'memoryBytes' | 'diskBytes' | 'diskIops' | 'diskBytesPerSecond'
 >;
@@ -32,7 +32,7 @@ export const tidbGigabytes = 150;
  * advises for production, and `gigabytes` lists the disk sizes to offer. A store has at most the advised 4 TB.
  */
 const genericSizes: Readonly<
-  Record<Role, readonly (readonly [times: number, gigabytes: readonly number[]])[]>
+  Record<DesignRole, readonly (readonly [times: number, gigabytes: readonly number[]])[]>
 > = {
   tikv: [
     [1, [500, 1000, 1500, 2000, 3000, 4000]],
@@ -91,8 +91,8 @@ export function genericTestMachines(): CatalogueMachine[] {
 }
 
 function genericMachine(
-  role: Role,
-  { cpuCores, memoryBytes }: Pick<Hardware, 'cpuCores' | 'memoryBytes'>,
+  role: DesignRole,
+  { cpuCores, memoryBytes }: Pick<CatalogueHardware, 'cpuCores' | 'memoryBytes'>,
   multiple: number,
   gigabytes: number,
 ): CatalogueMachine {
@@ -118,7 +118,7 @@ export function mayRun(machine: CatalogueMachine, role: string): boolean {
 }
 
 /** Returns true if `a` has at least as much of every resource as `b`. An unstated disk speed counts as unlimited. */
-export function hasAtLeastResourcesOf(a: Hardware, b: Hardware): boolean {
+export function hasAtLeastResourcesOf(a: CatalogueHardware, b: CatalogueHardware): boolean {
   return (['cpuCores', 'memoryBytes', 'diskBytes', 'diskIops', 'diskBytesPerSecond'] as const).every(
     (key) => (a[key] ?? Number.POSITIVE_INFINITY) >= (b[key] ?? Number.POSITIVE_INFINITY),
   );

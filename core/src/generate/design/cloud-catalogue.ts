@@ -6,7 +6,7 @@ import type { MachineType } from '../../base/facts/clouds/machine-type';
 import { machineType } from '../../base/facts/clouds/machine-types';
 import { gib, hoursPerMonth, mib } from '../../base/units/factors';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
-import { type Role, tidbGigabytes } from './catalogue';
+import { type DesignRole, tidbGigabytes } from './catalogue';
 
 /** The least cores and GiB of memory. The cheapest type that has them is offered. */
 type Size = readonly [cores: number, memoryGib: number];
@@ -53,7 +53,7 @@ function volumes(...sizes: number[]): Volume[] {
 }
 
 /** Returns a machine for each combination of a size and a volume. Combinations that a cloud sells as one count once. */
-function machinesOf(list: PriceList, role: Role, offered: readonly Volume[], ...sizes: Size[]) {
+function machinesOf(list: PriceList, role: DesignRole, offered: readonly Volume[], ...sizes: Size[]) {
   const machines = sizes.flatMap(([cores, memoryGib]) => {
     const type = cheapestType(list, cores, memoryGib * gib)?.type;
     if (type === undefined) return [];
@@ -64,7 +64,7 @@ function machinesOf(list: PriceList, role: Role, offered: readonly Volume[], ...
   return [...new Map(machines.map((machine) => [machine.name, machine])).values()];
 }
 
-function machineOf(list: PriceList, type: MachineType, role: Role): CatalogueMachine {
+function machineOf(list: PriceList, type: MachineType, role: DesignRole): CatalogueMachine {
   const price = hourlyPriceOf(list, type);
   return {
     name: type.name,
@@ -86,7 +86,7 @@ function withLocalDisks(list: PriceList): CatalogueMachine[] {
   });
 }
 
-function withVolume(list: PriceList, type: MachineType, role: Role, volume: Volume): CatalogueMachine {
+function withVolume(list: PriceList, type: MachineType, role: DesignRole, volume: Volume): CatalogueMachine {
   const machine = machineOf(list, type, role);
   const diskBytes = volume.gigabytes * 1e9;
   const { iops, mibps, monthly } = volumeFor(list, diskBytes, volume);

@@ -6,12 +6,12 @@ import { flowText } from '../../base/text/edit/render';
 import type { NodePool } from '../../model/results/design-result';
 import type { Headline } from '../../model/results/outcome';
 import {
-  type Answers,
   maxStarterMachines,
   readData,
   readPlatform,
   readSurvival,
   readZones,
+  type StarterAnswers,
 } from '../new/answers';
 import type { NewFiles, StarterOptions } from '../new/begin';
 import { defaultTopologyNames } from '../new/files';
@@ -54,7 +54,7 @@ export type CountedStart =
  * questions of `new` instead.
  */
 export function startFromDesign(
-  answers: Answers & { readonly qps?: string },
+  answers: StarterAnswers & { readonly qps?: string },
   { language, name }: StarterOptions,
 ): CountedStart | undefined {
   const { qps } = answers;

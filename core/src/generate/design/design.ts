@@ -19,7 +19,7 @@ import { changesOverTime } from '../../model/sizing/forecast/forecast';
 import { tableBytes } from '../../model/sizing/tables/bytes';
 import type { InputFile } from '../../workspace/files';
 import { alternativesOf } from './alternatives';
-import type { Attempt, FoundDesign, Search } from './attempt';
+import type { DesignAttempt, DesignSearch, FoundDesign } from './attempt';
 import { closeReadsOffer } from './bill/close-reads';
 import { designGrownCluster, readToday, wishFor, withScaledLoad } from './grown-cluster';
 import { guessesOf } from './guesses/guesses';
@@ -41,10 +41,10 @@ import {
 } from './recommend/recommend';
 import { replicaYearNotes } from './recommend/replica-years';
 import { noDesignRemarks } from './remarks/remarks';
-import { designOf, type Judgement, judgementOf } from './shown-design';
+import { type DesignJudgement, designOf, judgementOf } from './shown-design';
 import { designSharedCluster, sharedLayout, testClusterOffer } from './small-layouts';
 import {
-  type DesignOptions,
+  type DesignRequest,
   likelihoodOf,
   readWish,
   survivedLevelOf,
@@ -71,7 +71,7 @@ export interface Designed {
  * wish, the call still succeeds, and its result says so. Yields numbers for the fraction done, and `Preview`s with
  * the result so far. The first preview has the recommended and the cheapest design.
  */
-export function* designing(plan: InputFile | undefined, options: DesignOptions): Steps<Result<Designed>> {
+export function* designing(plan: InputFile | undefined, options: DesignRequest): Steps<Result<Designed>> {
   const task = readTask(plan, options);
   return task.ok ? { ok: true, result: yield* searchDesigns(task.result) } : task;
 }
@@ -79,7 +79,7 @@ export function* designing(plan: InputFile | undefined, options: DesignOptions):
 /** Computes only the `objectiveCosts` of `designing`. The list is empty if no design meets the plan. */
 export function* costingObjectives(
   plan: InputFile | undefined,
-  options: DesignOptions,
+  options: DesignRequest,
 ): Steps<Result<ObjectiveCost[]>> {
   const task = readTask(plan, options);
   if (!task.ok) return task;
@@ -90,10 +90,10 @@ export function* costingObjectives(
 /** A wish, and the search that suits it: for a new cluster, or for nodes to add to today's cluster. */
 interface Task {
   readonly wish: Wish;
-  readonly search: Search;
+  readonly search: DesignSearch;
 }
 
-function readTask(plan: InputFile | undefined, options: DesignOptions): Result<Task> {
+function readTask(plan: InputFile | undefined, options: DesignRequest): Result<Task> {
   const todaysCluster = options.from && readToday(options.from, options.today);
   if (todaysCluster?.ok === false) return todaysCluster;
   const planFile = plan ?? options.from?.find(({ path }) => path === todaysCluster?.result.plan?.path);
@@ -120,7 +120,7 @@ function readTask(plan: InputFile | undefined, options: DesignOptions): Result<T
  * searches, for a comparison (`isTrial`) or for spare capacity (`odds`), start with three. They try five only if three
  * fail, and not if the budget is the reason, because five cost more.
  */
-function* searchNewCluster(wish: Wish): Steps<Attempt> {
+function* searchNewCluster(wish: Wish): Steps<DesignAttempt> {
   if (!wish.isTrial && wish.odds === undefined) return yield* designNewCluster(wish);
   const attempt = yield* designNewCluster(wish, [3]);
   return attempt.found || attempt.rejected[0]?.cause === 'budget'
@@ -132,13 +132,13 @@ function* searchNewCluster(wish: Wish): Steps<Attempt> {
  * Searches for the cheapest design. If a new cluster has too few machines to give each role its own, the roles share
  * them. The returned task then lets all further searches do so too.
  */
-function* firstSearch(task: Task): Steps<readonly [Attempt, Task]> {
+function* firstSearch(task: Task): Steps<readonly [DesignAttempt, Task]> {
   const { wish } = task;
   const attempt = yield* task.search(wish);
   const lacksMachines = !attempt.found && !wish.options.from && attempt.rejected[0]?.cause === 'stock';
   const found = lacksMachines ? yield* designSharedCluster(wish) : undefined;
   if (found === undefined) return [attempt, task];
-  function* search(variant: Wish): Steps<Attempt> {
+  function* search(variant: Wish): Steps<DesignAttempt> {
     const apart = yield* task.search(variant);
     const shared = apart.found ? undefined : yield* designSharedCluster(variant);
     return shared ? { ...apart, found: shared } : apart;
@@ -268,7 +268,10 @@ function* searchDesigns(givenTask: Task): Steps<Designed> {
 }
 
 /** Returns `written` with the remarks on that design. They replace the others, because a screen shows that design. */
-function writtenFields(name: Design['name'], { field, offers: _, instead: __, ...judgement }: Judgement) {
+function writtenFields(
+  name: Design['name'],
+  { field, offers: _, instead: __, ...judgement }: DesignJudgement,
+) {
   return { ...field, written: { name, ...judgement } };
 }
 
@@ -279,10 +282,10 @@ function writtenFields(name: Design['name'], { field, offers: _, instead: __, ..
 function changesForSoundDesign(
   { wish, search }: Task,
   cheapest: FoundDesign,
-  attempt: Attempt,
+  attempt: DesignAttempt,
 ): Steps<Message[]> {
   // Turns a design whose machines are unfit into a rejection.
-  const requireFitMachines = (variant: Wish, tried: Attempt): Attempt => {
+  const requireFitMachines = (variant: Wish, tried: DesignAttempt): DesignAttempt => {
     const [gradeProblem] = tried.found ? unacceptedGradeProblems(variant, tried.found) : [];
     return gradeProblem
       ? { rejected: [{ cause: 'machine', what: gradeProblem.reason, reason: gradeProblem.reason }] }
@@ -300,7 +303,7 @@ const schema = 'regionwise/design/1';
 
 function rejectedOf(
   { options: { language } }: Wish,
-  rejections: Attempt['rejected'],
+  rejections: DesignAttempt['rejected'],
 ): DesignResult['rejected'] {
   return rejections.map(({ what, reason }) => ({
     what: render(what, language),
@@ -308,7 +311,7 @@ function rejectedOf(
   }));
 }
 
-function* noDesign({ wish, search }: Task, attempt: Attempt): Steps<DesignResult> {
+function* noDesign({ wish, search }: Task, attempt: DesignAttempt): Steps<DesignResult> {
   const { language, horizon } = wish.options;
   const renderText = (one: Message) => render(one, language);
   const rejected = rejectedOf(wish, attempt.rejected);

@@ -14,15 +14,15 @@ import type { Component } from '../../model/results/size-result';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
 import type { InputFile } from '../../workspace/files';
 import { clusterFiles, describeWritten } from '../new/cluster-files';
-import { evenShare, exampleAddress, type Layout } from '../new/layout';
+import { evenShare, exampleAddress, type StarterLayout } from '../new/layout';
 import { explanationLines } from '../new/messages';
 import { isolatesSites, namedLayouts } from '../new/named-layouts';
 import { nodePoolsOf, type Pods } from '../new/node-pools';
 import { bucketPolicy, isOnS3, policyFileName } from '../new/tiflash-s3';
 import { versionOf } from './arrangements';
 import { usesCloseReads } from './bill/close-reads';
-import { type Candidate, type Choice, choicesOf, nodeGroupsOf } from './candidate';
-import type { Role } from './catalogue';
+import { choicesOf, type DesignCandidate, type MachineChoice, nodeGroupsOf } from './candidate';
+import type { DesignRole } from './catalogue';
 import { leaderFiles } from './leaders';
 import { planLines } from './plan-lines';
 import { priceComments } from './price-notes';
@@ -36,7 +36,7 @@ export const fileNames = { topology: 'topology.yaml', plan: 'topology.plan.yaml'
  * Returns the topology and its plan. If the design needs them, also returns the S3 bucket policy and the files that
  * keep the leaders in the application's zone.
  */
-export function candidateFiles(wish: Wish, candidate: Candidate): InputFile[] {
+export function candidateFiles(wish: Wish, candidate: DesignCandidate): InputFile[] {
   const layout = layoutOf(wish, candidate);
   const { language, platform, name = fileNames.topology } = wish.options;
   const { level, nodes } = candidate;
@@ -99,11 +99,15 @@ export function candidateFiles(wish: Wish, candidate: Candidate): InputFile[] {
  * Returns the plan's keys for the prices of the machines. A design on a cloud names the list, so that other hardware gets
  * another price later. It states a price only where the list would give a different one, as for local disks.
  */
-function priceKeys(wish: Wish, candidate: Candidate, layout: Layout): Record<string, string | undefined> {
+function priceKeys(
+  wish: Wish,
+  candidate: DesignCandidate,
+  layout: StarterLayout,
+): Record<string, string | undefined> {
   const list = catalogueListOf(wish);
   // The list would add the traffic between zones to a design that was chosen without it.
   const usesList = list !== undefined && (!layout.hasZones || wish.plan.prices.traffic !== undefined);
-  const isListPrice = (role: Role, machine: CatalogueMachine) => {
+  const isListPrice = (role: DesignRole, machine: CatalogueMachine) => {
     const isShared =
       layout.isShared ||
       (role === 'tikv' ? layout.split : candidate.isPdShared && (role === 'pd' || role === 'tidb'));
@@ -124,7 +128,7 @@ function priceKeys(wish: Wish, candidate: Candidate, layout: Layout): Record<str
 }
 
 /** Returns the description that every command would read from the candidate's files. */
-export function describeCandidate(wish: Wish, candidate: Candidate): Description {
+export function describeCandidate(wish: Wish, candidate: DesignCandidate): Description {
   const written = describeWritten(candidateFiles(wish, candidate));
   const [{ cluster, plan }, { today }] = [written.source, wish.options];
   return plan?.asOf && today ? describeCluster(cluster, planOn(plan, today)) : written;
@@ -144,7 +148,7 @@ const tiflashModes: Readonly<Partial<Record<Component, TiFlashMode>>> = {
 };
 
 /** Spreads the candidate's machines evenly over its failure domains, and decides which components run on each. */
-function layoutOf(wish: Wish, candidate: Candidate): Layout {
+function layoutOf(wish: Wish, candidate: DesignCandidate): StarterLayout {
   const { level, domains, replicas, nodes, isPdShared, isIsolatedByHost, isAllShared } = candidate;
   const regions = new Set(domains.map(({ region }) => region));
   const hasRegions = regions.size > 1 && !regions.has(undefined);
@@ -201,7 +205,7 @@ function layoutOf(wish: Wish, candidate: Candidate): Layout {
   };
 }
 
-function diskText({ diskBytes, diskIops, diskBytesPerSecond }: CatalogueMachine, role: Role): string {
+function diskText({ diskBytes, diskIops, diskBytesPerSecond }: CatalogueMachine, role: DesignRole): string {
   const size = exactBytes(diskBytes, planUnits);
   const speeds = [
     ...(diskIops === undefined ? [] : [`iops: ${diskIops}`]),
@@ -215,7 +219,7 @@ function diskText({ diskBytes, diskIops, diskBytesPerSecond }: CatalogueMachine,
     : `disk: ${size}`;
 }
 
-export function hardwareText(machine: CatalogueMachine, role: Role): string {
+export function hardwareText(machine: CatalogueMachine, role: DesignRole): string {
   const { typeName, cpuCores, memoryBytes } = machine;
   const size = typeName
     ? `type: ${typeName}`
@@ -225,13 +229,13 @@ export function hardwareText(machine: CatalogueMachine, role: Role): string {
 }
 
 /** Returns the node pools that the candidate's manifest selects, or undefined for TiUP. */
-export function candidatePools(wish: Wish, candidate: Candidate): NodePool[] | undefined {
+export function candidatePools(wish: Wish, candidate: DesignCandidate): NodePool[] | undefined {
   return wish.options.platform === 'tiup'
     ? undefined
     : nodePoolsOf(layoutOf(wish, candidate), podsOf(candidate));
 }
 
-function podsOf({ nodes }: Candidate): Pods {
+function podsOf({ nodes }: DesignCandidate): Pods {
   return {
     pd: podOf(nodes.pd),
     tikv: podOf(nodes.tikv),
@@ -243,7 +247,7 @@ function podsOf({ nodes }: Candidate): Pods {
   };
 }
 
-function podOf({ machine }: Choice, hasVolume = true) {
+function podOf({ machine }: MachineChoice, hasVolume = true) {
   const { cpuCores, memoryBytes, diskBytes } = podShareOf(machine);
   const storage = exactBytes(diskBytes, podUnits);
   return {

@@ -43,7 +43,7 @@ import { withFlags } from '../what-if/flags';
 import { orderEdits } from '../what-if/nodes';
 import { withControlEdits } from '../what-if/rewrite';
 import { acceptOrRefuse } from './accept';
-import { type Accepted, type Attempt, notesOf, overBudget, type Rejection } from './attempt';
+import { type Accepted, type DesignAttempt, notesOf, overBudget, type Rejection } from './attempt';
 import { designCostsOf } from './bill/bill';
 import { machineLike } from './bill/machine-like';
 import { costOf, mayRun } from './catalogue';
@@ -161,9 +161,9 @@ export function* designGrownCluster(
   wish: Wish,
   today: Proposal,
   flagNotes: readonly Message[],
-): Steps<Attempt> {
+): Steps<DesignAttempt> {
   const what = message(messages.what, { path: today.cluster.path });
-  const reject = (cause: Rejection['cause'], reason: Message): Attempt => ({
+  const reject = (cause: Rejection['cause'], reason: Message): DesignAttempt => ({
     rejected: [{ cause, what, reason }],
   });
   // Returns today's cluster with the new plan. The plan gets `prices`, and loses the keys that only `design` reads.

@@ -1,5 +1,5 @@
 /**
- * When no design meets a wish, suggests changes to the wish that make a design possible. An `Attempt` is the result of
+ * When no design meets a wish, suggests changes to the wish that make a design possible. A `DesignAttempt` is the result of
  * a search. Its first rejection, the `blocker`, names the limit that made the search fail.
  */
 
@@ -16,7 +16,13 @@ import { backupSheet } from '../../model/capacity/durations';
 import { defaultCopies } from '../new/wishes';
 import { exampleZones } from './application-zone';
 import { domainsOf } from './arrangements';
-import { type Attempt, costMessage, type FoundDesign, type Rejection, type Search } from './attempt';
+import {
+  costMessage,
+  type DesignAttempt,
+  type DesignSearch,
+  type FoundDesign,
+  type Rejection,
+} from './attempt';
 import { closeReadsPayOff, withCloseReads } from './bill/close-reads';
 import { genericCatalogue } from './catalogue';
 import type { PlanChanges } from './plan-lines';
@@ -60,7 +66,11 @@ interface Loosened {
  * lowers the QPS only if that gives no suggestion. It also tries a design that survives only a smaller failure, such
  * as a host instead of a zone.
  */
-export function* suggestWishChanges(wish: Wish, attempt: Attempt, search: Search): Steps<Message[]> {
+export function* suggestWishChanges(
+  wish: Wish,
+  attempt: DesignAttempt,
+  search: DesignSearch,
+): Steps<Message[]> {
   const atLowerLevel = withSmallerFailure(wish);
   const found = atLowerLevel && (yield* search(atLowerLevel.wish)).found;
   const suggestions = [
@@ -80,7 +90,11 @@ export function* suggestWishChanges(wish: Wish, attempt: Attempt, search: Search
  * Returns the suggestions for a design that was found but is not sound: it is unlikely to last, or its machines are
  * unfit. `search` must find only sound designs.
  */
-export function suggestChangesForSoundDesign(wish: Wish, attempt: Attempt, search: Search): Steps<Message[]> {
+export function suggestChangesForSoundDesign(
+  wish: Wish,
+  attempt: DesignAttempt,
+  search: DesignSearch,
+): Steps<Message[]> {
   return loosen(wish, attempt, search, [], messages.sound);
 }
 
@@ -90,8 +104,8 @@ const loadSteps = 20;
 /** Suggests the highest QPS that one cluster can carry, if PD or the largest machine is the limit. */
 function* suggestFewerQueries(
   wish: Wish,
-  { rejected: [blocker] }: Attempt,
-  search: Search,
+  { rejected: [blocker] }: DesignAttempt,
+  search: DesignSearch,
 ): Steps<Message[]> {
   const qps = wish.plan.workload.qps?.value;
   if (qps === undefined || (blocker?.cause !== 'load' && blocker?.cause !== 'machine')) return [];
@@ -114,7 +128,11 @@ function* suggestFewerQueries(
 }
 
 /** Suggests keeping the leaders in the application's zone. That saves most round trips, so the plan's p99 may be met. */
-function* suggestNearLeaders(wish: Wish, { rejected: [blocker] }: Attempt, search: Search): Steps<Message[]> {
+function* suggestNearLeaders(
+  wish: Wish,
+  { rejected: [blocker] }: DesignAttempt,
+  search: DesignSearch,
+): Steps<Message[]> {
   const { workload, sites } = wish.plan;
   // `--from` writes no placement rules, so it cannot move the leaders.
   if (blocker?.cause !== 'p99' || workload.zone !== undefined || wish.options.from) return [];
@@ -132,8 +150,8 @@ function* suggestNearLeaders(wish: Wish, { rejected: [blocker] }: Attempt, searc
  */
 function* suggestLowestLatency(
   wish: Wish,
-  { rejected: [blocker] }: Attempt,
-  search: Search,
+  { rejected: [blocker] }: DesignAttempt,
+  search: DesignSearch,
 ): Steps<Message[]> {
   const ms = Math.ceil(blocker?.lowestMs ?? Number.POSITIVE_INFINITY);
   if (!Number.isFinite(ms)) return [];
@@ -148,7 +166,11 @@ function* suggestLowestLatency(
  * Suggests close reads (reads from the replica in TiDB's own zone) if the budget is exceeded. If close reads alone do
  * not meet the budget, it suggests them together with a higher budget, provided that they pay off.
  */
-function* suggestCloseReads(wish: Wish, { rejected: [blocker] }: Attempt, search: Search): Steps<Message[]> {
+function* suggestCloseReads(
+  wish: Wish,
+  { rejected: [blocker] }: DesignAttempt,
+  search: DesignSearch,
+): Steps<Message[]> {
   const closeReadsWish = blocker?.cause === 'budget' ? withCloseReads(wish) : undefined;
   if (closeReadsWish === undefined) return [];
   const closeReadsChange = { wish: closeReadsWish, changes: () => [message(messages.closeReads)] };
@@ -172,7 +194,7 @@ function* suggestCloseReads(wish: Wish, { rejected: [blocker] }: Attempt, search
  * Suggests the shortest `objectives.restore` that a design meets, as a round number. The upper bound is the restore
  * time of the design that is found without this objective.
  */
-function* suggestSlowerRestore(wish: Wish, search: Search): Steps<Message[]> {
+function* suggestSlowerRestore(wish: Wish, search: DesignSearch): Steps<Message[]> {
   const goalMs = wish.plan.objectives.restore?.value.mid;
   if (goalMs === undefined) return [];
   const withRestoreTime = (time: string | undefined) => withPlanChanges(wish, { 'objectives.restore': time });
@@ -213,8 +235,8 @@ function roundTimes(fromSeconds: number, toSeconds: number): string[] {
  */
 function* loosen(
   wish: Wish,
-  { found, rejected: [blocker] }: Attempt,
-  search: Search,
+  { found, rejected: [blocker] }: DesignAttempt,
+  search: DesignSearch,
   loosenings: readonly (Loosened & Pick<Rejection, 'cause'>)[],
   template: Template,
 ): Steps<Message[]> {

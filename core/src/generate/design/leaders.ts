@@ -10,7 +10,7 @@ import type { Design } from '../../model/results/design-result';
 import type { InputFile } from '../../workspace/files';
 import { describeWritten } from '../new/cluster-files';
 import { storeLabel } from '../new/kubernetes-file';
-import type { Layout } from '../new/layout';
+import type { StarterLayout } from '../new/layout';
 import { leaderRulesText, leaderScriptText } from '../new/leader-files';
 import { levelsOf } from '../new/tiup-file';
 import type { Wish } from './wish';
@@ -35,7 +35,7 @@ const messages = {
  */
 export function leaderFiles(
   { plan, options }: Wish,
-  layout: Layout,
+  layout: StarterLayout,
   written: readonly InputFile[],
 ): InputFile[] {
   const { leaderZone, farRegion } = layout;

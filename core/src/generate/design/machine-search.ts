@@ -26,8 +26,8 @@ import { evenlySpreadCount } from './application-zone';
 import { type Arrangement, minMachineCount } from './arrangements';
 import { costMessage, type Rejection } from './attempt';
 import { roundedUpForCloseReads } from './bill/close-reads';
-import type { Choice } from './candidate';
-import { costOf, type Hardware, hasAtLeastResourcesOf, mayRun, type Role } from './catalogue';
+import type { MachineChoice } from './candidate';
+import { type CatalogueHardware, costOf, type DesignRole, hasAtLeastResourcesOf, mayRun } from './catalogue';
 import { countForDisks } from './companions/scratch-disks';
 import { pdTimestampProblem } from './pd-limit';
 import type { Reserve } from './recommend/future-loads';
@@ -47,7 +47,7 @@ const messages = {
 
 /** The result of counting how many machines with the given hardware are needed. */
 interface Trial {
-  readonly hardware: Hardware;
+  readonly hardware: CatalogueHardware;
   /** The number of machines. Infinite if no number is enough. */
   readonly count: number;
   readonly reason?: Message;
@@ -67,7 +67,7 @@ interface Counted extends Omit<Trial, 'hardware'> {
 /** A machine type that competes in the search. `bound` is the best known lower bound on how many are needed. */
 interface Contender {
   readonly machine: CatalogueMachine;
-  readonly hardware: Hardware;
+  readonly hardware: CatalogueHardware;
   readonly key: string;
   readonly cost: number;
   /** The number of nodes on one machine. */
@@ -101,7 +101,7 @@ export class MachineSearch {
   constructor(
     private readonly wish: Wish,
     private readonly arrangement: Arrangement,
-    readonly role: Role,
+    readonly role: DesignRole,
     private readonly cpuShare: number,
   ) {
     // Each built-in TiDB machine has room for PD too. A machine of the user's catalogue must allow PD.
@@ -142,7 +142,7 @@ export class MachineSearch {
   *cheapest(
     banned: ReadonlySet<CatalogueMachine> = new Set(),
     costLimit = Number.POSITIVE_INFINITY,
-  ): Steps<Choice | undefined> {
+  ): Steps<MachineChoice | undefined> {
     for (;;) {
       // Find the contender with the lowest bound on cost. On a tie, prefer fewer machines.
       let best: Contender | undefined;
@@ -211,7 +211,7 @@ export class MachineSearch {
   }
 
   /** Returns why each machine except the chosen one was rejected. */
-  rejections(chosen: Choice | undefined): Rejection[] {
+  rejections(chosen: MachineChoice | undefined): Rejection[] {
     return this.contenders.flatMap(({ machine, bound }): Rejection[] => {
       const what = message(messages.what, { role: componentNames[this.role], machine: machine.name });
       const { count, reason = message(messages.many), cause = 'machine' } = bound;
@@ -233,7 +233,13 @@ export class MachineSearch {
     });
   }
 
-  private hardwareOf({ cpuCores, memoryBytes, diskBytes, diskIops, diskBytesPerSecond }: Hardware): Hardware {
+  private hardwareOf({
+    cpuCores,
+    memoryBytes,
+    diskBytes,
+    diskIops,
+    diskBytesPerSecond,
+  }: CatalogueHardware): CatalogueHardware {
     const disk = this.role === 'tiproxy' ? { diskBytes: 0 } : { diskBytes, diskIops, diskBytesPerSecond };
     return { cpuCores, memoryBytes, ...disk };
   }
@@ -273,7 +279,7 @@ export class MachineSearch {
    * first. Each keeps one resource of `machine` (disk, cores or memory) and has the catalogue's maximum of the other
    * two, so its count is a lower bound for many real machines.
    */
-  private hardwareToTry(machine: CatalogueMachine): Hardware[] {
+  private hardwareToTry(machine: CatalogueMachine): CatalogueHardware[] {
     if (this.machines.length <= probeThreshold) return [this.hardwareOf(machine)];
     const maxOf = (key: 'cpuCores' | 'memoryBytes' | 'diskBytes') =>
       Math.max(...this.machines.map((one) => one[key]));
@@ -292,7 +298,7 @@ export class MachineSearch {
   }
 
   /** Returns how many machines with this hardware the role needs. */
-  private count(hardware: Hardware, reserve: Reserve): Counted {
+  private count(hardware: CatalogueHardware, reserve: Reserve): Counted {
     const { wish, arrangement, role, cpuShare } = this;
     if (this.isOnS3 && hardware.diskBytes < writeNodeDiskBytes) return tooSmall('disk-space');
     const { cpuCores, memoryBytes } = hardware;
@@ -308,7 +314,7 @@ export class MachineSearch {
   }
 
   /** Counts the machines that the role needs at the horizon, by running the search of `size` on the seed `described`. */
-  private countOn(described: Description, hardware: Hardware, reserve: Reserve): Counted {
+  private countOn(described: Description, hardware: CatalogueHardware, reserve: Reserve): Counted {
     const { wish, arrangement, role, cpuShare, runsPd } = this;
     const minCount = minMachineCount(arrangement, role);
     const works = reserve(described.demand).works.map((work) =>
@@ -385,6 +391,12 @@ function tooSmall(resource: keyof typeof resourceNames): Omit<Trial, 'hardware'>
  */
 const seedCache = remembered((_: Wish['plan']) => new Map<string, Description>());
 
-function keyOf({ cpuCores, memoryBytes, diskBytes, diskIops, diskBytesPerSecond }: Hardware): string {
+function keyOf({
+  cpuCores,
+  memoryBytes,
+  diskBytes,
+  diskIops,
+  diskBytesPerSecond,
+}: CatalogueHardware): string {
   return `${cpuCores} ${memoryBytes} ${diskBytes} ${diskIops} ${diskBytesPerSecond}`;
 }

@@ -20,26 +20,26 @@ import type { NodePool } from '../../model/results/design-result';
 import type { NodeMachine } from '../../model/results/size-result';
 import { evenShare } from '../new/layout';
 import { onPools } from '../new/node-pools';
-import { acceptOrRefuse, type Refused } from './accept';
+import { acceptOrRefuse, type RefusedDesign } from './accept';
 import { arrangementsOf, domainsOf, spreadLevel, versionOf } from './arrangements';
 import {
   type Accepted,
-  type Attempt,
   costMessage,
+  type DesignAttempt,
   type FoundDesign,
   notesOf,
   overBudget,
   type Rejection,
 } from './attempt';
 import { designCostsOf } from './bill/bill';
-import type { Candidate } from './candidate';
+import type { DesignCandidate } from './candidate';
 import { choicesOf, nodeGroupsOf } from './candidate';
-import type { Hardware } from './catalogue';
-import { type Role, roles } from './catalogue';
+import type { CatalogueHardware } from './catalogue';
+import { type DesignRole, roles } from './catalogue';
 import { candidateFiles, candidatePools, describeCandidate } from './files';
 import { leadersOf } from './leaders';
 import { uncheckedBudget } from './price-notes';
-import { type CostedCandidate, Proposer } from './proposer';
+import { type CostedCandidate, DesignProposer } from './proposer';
 import { withWriteNodes } from './seed-cluster';
 import { nodesPerMachineOf } from './sharing';
 import { hasPrices, isForTests, survivedLevelOf, type Wish } from './wish';
@@ -137,11 +137,14 @@ export function newClusterProblem(wish: Wish): Message | undefined {
 }
 
 /** Searches for the cheapest new cluster. `replicaCounts` lists the numbers of replicas to try. */
-export function* designNewCluster(wish: Wish, replicaCounts: readonly number[] = [3, 5]): Steps<Attempt> {
+export function* designNewCluster(
+  wish: Wish,
+  replicaCounts: readonly number[] = [3, 5],
+): Steps<DesignAttempt> {
   // `last` is the proposer's latest result. Only a proposal has a `cost`.
-  const contenders: { readonly proposer: Proposer; last: CostedCandidate | Rejection }[] = [];
+  const contenders: { readonly proposer: DesignProposer; last: CostedCandidate | Rejection }[] = [];
   for (const arrangement of arrangementsOf(wish, replicaCounts)) {
-    const proposer = new Proposer(wish, withWriteNodes(wish, arrangement));
+    const proposer = new DesignProposer(wish, withWriteNodes(wish, arrangement));
     contenders.push({ proposer, last: yield* proposer.propose() });
   }
   if (contenders.length === 0) return { rejected: [tooFewSites(wish)] };
@@ -153,7 +156,7 @@ export function* designNewCluster(wish: Wish, replicaCounts: readonly number[] =
     const { proposer, last } = best;
     // Returns the result of the search. `rejected` lists the losing arrangements, and the machine types that the best
     // arrangement did not choose.
-    const finish = (found?: FoundDesign, leadingRejections: readonly Rejection[] = []): Attempt => ({
+    const finish = (found?: FoundDesign, leadingRejections: readonly Rejection[] = []): DesignAttempt => ({
       ...(found && { found }),
       rejected: [
         ...leadingRejections,
@@ -184,7 +187,7 @@ export function* designNewCluster(wish: Wish, replicaCounts: readonly number[] =
 }
 
 /** Writes the files of a candidate and checks them. Returns its design, or the reason to refuse it. */
-export function* checkCandidate(wish: Wish, candidate: Candidate): Steps<FoundDesign | Refused> {
+export function* checkCandidate(wish: Wish, candidate: DesignCandidate): Steps<FoundDesign | RefusedDesign> {
   const pools = candidatePools(wish, candidate);
   const verdict = unlessPending(yield* acceptOrRefuse(candidateFiles(wish, candidate), wish), pools);
   return 'cause' in verdict ? verdict : toFoundDesign(wish, candidate, verdict, pools);
@@ -192,9 +195,9 @@ export function* checkCandidate(wish: Wish, candidate: Candidate): Steps<FoundDe
 
 /** Refuses an accepted design if one of its Pods may not start on its pools, and records if that is unknown. */
 function unlessPending(
-  verdict: Accepted | Refused,
+  verdict: Accepted | RefusedDesign,
   pools: readonly NodePool[] | undefined,
-): (Accepted & Pick<FoundDesign, 'undecidedStart'>) | Refused {
+): (Accepted & Pick<FoundDesign, 'undecidedStart'>) | RefusedDesign {
   if (pools === undefined || 'cause' in verdict) return verdict;
   const cluster = onPools(pools, verdict.described.source.cluster);
   const [pending] = pendingPodsOf(cluster);
@@ -206,15 +209,15 @@ function unlessPending(
 /** Tells the proposer which machine types or counts were refused. Returns false if no other type or count would help. */
 function applyRefusal(
   wish: Wish,
-  proposer: Proposer,
+  proposer: DesignProposer,
   { candidate }: CostedCandidate,
-  refused: Refused,
+  refused: RefusedDesign,
 ): boolean {
   const { nodes, domains, isPdShared } = candidate;
   // `role`, if set, needs a different machine type. `short` lists the components that have too few nodes.
   const { role, memoryBytes, needsStores, short = [], reason } = refused;
   // The new minimum number of machines for each role. Infinity rules out the role's current machine type.
-  const minCounts = new Map<Role, number>();
+  const minCounts = new Map<DesignRole, number>();
   for (const { component, count } of short)
     if (component !== 'pd' && component !== 'tiflash-write' && component !== 'tiflash-compute')
       minCounts.set(component, Math.ceil(count.mid / nodesPerMachineOf(wish, component, nodes.tikv.machine)));
@@ -243,11 +246,11 @@ function tooFewSites(wish: Wish): Rejection {
   return { cause: 'sites', what: message(messages[level]), reason };
 }
 
-function nodeMachineOf({ cpuCores, memoryBytes, diskBytes }: Hardware): NodeMachine {
+function nodeMachineOf({ cpuCores, memoryBytes, diskBytes }: CatalogueHardware): NodeMachine {
   return { cores: cpuCores, memoryBytes, diskBytes };
 }
 
-function podNote({ nodes }: Candidate): Message {
+function podNote({ nodes }: DesignCandidate): Message {
   const { cpuCores, memoryBytes } = podShareOf(nodes.tikv.machine);
   return message(messages.pods, { cores: cpuCores, memory: printBytes(memoryBytes, 'binary') });
 }
@@ -255,7 +258,7 @@ function podNote({ nodes }: Candidate): Message {
 /** Returns the design for an accepted proposal, with notes on what it ignores or assumes. */
 function toFoundDesign(
   wish: Wish,
-  candidate: Candidate,
+  candidate: DesignCandidate,
   accepted: Accepted,
   pools: readonly NodePool[] | undefined,
 ): FoundDesign {

@@ -9,7 +9,7 @@ import { printDuration, printShare } from '../../base/units/print';
 import type { ObjectiveCost } from '../../model/results/design-result';
 import type { Component } from '../../model/results/resource';
 import { componentNames } from '../../model/sizing/components';
-import type { FoundDesign, Search } from './attempt';
+import type { DesignSearch, FoundDesign } from './attempt';
 import { survivedLevelOf, type Wish, withPlanChanges } from './wish';
 
 const messages = {
@@ -23,7 +23,11 @@ const messages = {
 };
 
 /** Returns the cost of each objective in the plan. Skips an objective if the search finds no design to compare with. */
-export function* objectiveCosts(wish: Wish, found: FoundDesign, search: Search): Steps<ObjectiveCost[]> {
+export function* objectiveCosts(
+  wish: Wish,
+  found: FoundDesign,
+  search: DesignSearch,
+): Steps<ObjectiveCost[]> {
   const costs: ObjectiveCost[] = [];
   const level = survivedLevelOf(wish);
   for (const objective of ['survive', 'p99', 'rto', 'restore'] as const) {

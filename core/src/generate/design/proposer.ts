@@ -16,8 +16,8 @@ import { componentNames } from '../../model/sizing/components';
 import { latencyProblem } from './accept';
 import { type Arrangement, rolesOf } from './arrangements';
 import type { Rejection } from './attempt';
-import { type Candidate, type Choice, candidateOf, choicesOf, machineCost } from './candidate';
-import type { Role } from './catalogue';
+import { candidateOf, choicesOf, type DesignCandidate, type MachineChoice, machineCost } from './candidate';
+import type { DesignRole } from './catalogue';
 import { withMonitoring } from './companions/monitoring';
 import { describeCandidate } from './files';
 import { MachineSearch } from './machine-search';
@@ -37,7 +37,7 @@ const messages = {
 };
 
 export interface CostedCandidate {
-  readonly candidate: Candidate;
+  readonly candidate: DesignCandidate;
   /** The cost in the last month of the horizon, including traffic, S3 and backups. */
   readonly cost: number;
 }
@@ -49,12 +49,12 @@ export interface CostedCandidate {
 const [stepsInFullLimit, maxSteps] = [20, 18];
 
 /** The machines that each role must not use. */
-type Banned = Readonly<Partial<Record<Role, readonly CatalogueMachine[]>>>;
+type Banned = Readonly<Partial<Record<DesignRole, readonly CatalogueMachine[]>>>;
 
-export class Proposer {
+export class DesignProposer {
   /** The description of the arrangement, such as "3 replicas in 3 zones". */
   readonly what: Message;
-  readonly roles: readonly Role[];
+  readonly roles: readonly DesignRole[];
   private readonly searches = new Map<string, MachineSearch>();
   /** The number of steps by which the CPU limit was reduced for the last proposal. */
   private cpuReductionSteps = 0;
@@ -78,7 +78,7 @@ export class Proposer {
     if (atFullLimit === undefined) return yield* this.whyNoCandidate();
     // The lowest p99 latency of all tried candidates, which a rejection reports.
     let lowestMs = Number.POSITIVE_INFINITY;
-    const latencyProblemOf = (candidate: Candidate | undefined) => {
+    const latencyProblemOf = (candidate: DesignCandidate | undefined) => {
       if (candidate === undefined || wish.plan.objectives.p99 === undefined) return undefined;
       const described = describeCandidate(wish, candidate);
       lowestMs = Math.min(lowestMs, modelledLatency(described).p99?.mid ?? lowestMs);
@@ -107,7 +107,7 @@ export class Proposer {
    * Returns the search for a role with the CPU limit reduced by `cpuReductionSteps` steps. By default, that is the search behind
    * the last proposal.
    */
-  searchOf(role: Role, step = this.cpuReductionSteps): MachineSearch {
+  searchOf(role: DesignRole, step = this.cpuReductionSteps): MachineSearch {
     const cpuShare = role === 'tikv' || role === 'tidb' ? 1 - step / stepsInFullLimit : 1;
     return cached(
       this.searches,
@@ -120,7 +120,7 @@ export class Proposer {
    * Returns the cheapest machines with the CPU limit reduced by `cpuReductionSteps` steps. If several roles choose the same machine
    * type and together exceed its stock, one role switches to another type.
    */
-  *cheapest(step: number, banned: Banned = {}): Steps<Candidate | undefined> {
+  *cheapest(step: number, banned: Banned = {}): Steps<DesignCandidate | undefined> {
     const { wish, roles } = this;
     const roleChoices = yield* this.choices(step, banned);
     const withoutMonitoring = candidateOf(this.arrangement, (role) => roleChoices[roles.indexOf(role)]);
@@ -143,7 +143,7 @@ export class Proposer {
   }
 
   /** Returns the choice for each role, in the order of `roles`. A choice is undefined if no machine suits the role. */
-  private *choices(step: number, banned: Banned): Steps<(Choice | undefined)[]> {
+  private *choices(step: number, banned: Banned): Steps<(MachineChoice | undefined)[]> {
     const { odds, tradesTidb } = this.wish;
     const searches = this.roles.map((role) => [this.searchOf(role, step), banned[role] ?? []] as const);
     // Without `odds`, each role gets its own cheapest machines. `odds` limits the number of futures in which any role

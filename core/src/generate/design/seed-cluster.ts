@@ -12,8 +12,8 @@ import type { Planned } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { withPlanApplied } from '../../workspace/plans';
 import { type Arrangement, minMachineCount } from './arrangements';
-import { type Candidate, type Choice, candidateOf } from './candidate';
-import { genericCatalogue, type Hardware, mayRun, type Role } from './catalogue';
+import { candidateOf, type DesignCandidate, type MachineChoice } from './candidate';
+import { type CatalogueHardware, type DesignRole, genericCatalogue, mayRun } from './catalogue';
 import { describeCandidate } from './files';
 import { machinesOfWantedGrade } from './recommend/grades';
 import { nodesPerMachineOf } from './sharing';
@@ -29,10 +29,10 @@ export const writeNodeDiskBytes = 200e9;
 export function seedCluster(
   wish: Wish,
   arrangement: Arrangement,
-  role: Role,
-  hardware: Hardware,
+  role: DesignRole,
+  hardware: CatalogueHardware,
 ): Description {
-  const choice = (seedRole: Role): Choice => ({
+  const choice = (seedRole: DesignRole): MachineChoice => ({
     machine: {
       ...(seedRole === role
         ? hardware
@@ -57,7 +57,7 @@ const firstSeeds = remembered((_: Wish['plan']) => new Map<string, Description>(
  * Returns true if settings of the topology follow from the role's hardware: the size of a Pod, the limits of processes
  * that share a machine, or the cache of TiFlash on S3. Otherwise only the plan states the hardware.
  */
-function statesHardwareInTopology(wish: Wish, candidate: Candidate, role: Role): boolean {
+function statesHardwareInTopology(wish: Wish, candidate: DesignCandidate, role: DesignRole): boolean {
   return (
     wish.options.platform === 'kubernetes' ||
     nodesPerMachineOf(wish, role, candidate.nodes.tikv.machine) > 1 ||
@@ -67,7 +67,11 @@ function statesHardwareInTopology(wish: Wish, candidate: Candidate, role: Role):
 }
 
 /** Describes a cluster with other hardware in the plan's section for `role`. */
-function withHardware({ cluster, plan }: Description['source'], role: Role, hardware: Hardware): Description {
+function withHardware(
+  { cluster, plan }: Description['source'],
+  role: DesignRole,
+  hardware: CatalogueHardware,
+): Description {
   const stated = plan?.hardware.get(role)?.cpu;
   if (plan === undefined || stated === undefined) throw new Error('the plan of a seed states no hardware');
   const planned = <D extends DimensionName>(dimension: D, value: number): Planned<D> => ({

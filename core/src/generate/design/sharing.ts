@@ -2,7 +2,7 @@
 
 import { advisedShapes, advisedStoreBytes } from '../../base/facts/hardware';
 import { newParts } from '../../model/sizing/memory/division';
-import type { Hardware, Role } from './catalogue';
+import type { CatalogueHardware, DesignRole } from './catalogue';
 import type { Wish } from './wish';
 
 /** Returns true if the plan allows `role` to share machines. Always false on Kubernetes, whose scheduler decides that. */
@@ -17,7 +17,7 @@ const maxStores = 20;
  * Returns how many stores to run on one machine: just enough that each has at most 4 TB of disk. The number is capped
  * so that each store still gets the cores and memory advised for production.
  */
-export function storesFor({ cpuCores, memoryBytes, diskBytes }: Hardware): number {
+export function storesFor({ cpuCores, memoryBytes, diskBytes }: CatalogueHardware): number {
   const advisedStore = advisedShapes.physical.tikv;
   const affordableStores = Math.floor(
     Math.min(cpuCores / advisedStore.cpuCores, memoryBytes / advisedStore.memoryBytes, maxStores),
@@ -26,7 +26,7 @@ export function storesFor({ cpuCores, memoryBytes, diskBytes }: Hardware): numbe
 }
 
 /** Returns the number of nodes of a role on one machine. */
-export function nodesPerMachineOf(wish: Wish, role: Role, hardware: Hardware): number {
+export function nodesPerMachineOf(wish: Wish, role: DesignRole, hardware: CatalogueHardware): number {
   return role === 'tikv' && mayShare(wish, role) ? storesFor(hardware) : 1;
 }
 
@@ -34,7 +34,7 @@ export function nodesPerMachineOf(wish: Wish, role: Role, hardware: Hardware): n
  * Returns the memory in bytes for a TiDB that shares a machine with PD. PD keeps its production minimum, or a third
  * of a small machine.
  */
-export function tidbMemoryBesidePd({ memoryBytes }: Hardware): number {
+export function tidbMemoryBesidePd({ memoryBytes }: CatalogueHardware): number {
   return (
     newParts(memoryBytes, ['tidb'], Math.min(advisedShapes.physical.pd.memoryBytes, memoryBytes / 3))[0] ?? 0
   );

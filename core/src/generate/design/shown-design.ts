@@ -16,7 +16,7 @@ import type { Yearly } from '../../model/results/results';
 import { sources } from '../../model/sizing/assumptions';
 import { givenValue } from '../../model/sizing/given';
 import { isDisaggregated } from '../../model/sizing/subject';
-import type { FoundDesign, Search } from './attempt';
+import type { DesignSearch, FoundDesign } from './attempt';
 import { billAssumptions } from './bill/assumptions';
 import { firstLoadOf } from './bill/first-load';
 import { purchasesOf } from './bill/purchases';
@@ -27,7 +27,7 @@ import { gradeProblemsOf } from './recommend/grades';
 import { yearOf } from './recommend/replica-years';
 import { designRemarks, type Options } from './remarks/remarks';
 import type { Wish } from './wish';
-import { simulatingWorst, type WorstFailure } from './worst-failure';
+import { type SimulatedWorstFailure, simulatingWorst } from './worst-failure';
 
 const messages = {
   futures: tr(
@@ -35,7 +35,7 @@ const messages = {
   ),
 };
 
-export type Judgement = Omit<ReturnType<typeof designRemarks>, 'reason'> &
+export type DesignJudgement = Omit<ReturnType<typeof designRemarks>, 'reason'> &
   Pick<DesignResult, 'outcome' | 'assumptions'>;
 
 /** Returns the verdict on one design, with its remarks and assumptions. */
@@ -44,7 +44,7 @@ export function* judgementOf(
   found: FoundDesign,
   recommended: FoundDesign,
   options: Options = {},
-): Steps<Judgement> {
+): Steps<DesignJudgement> {
   const { language, horizon } = wish.options;
   const renderText = (one: Message) => render(one, language);
   const { design, described, findings } = found;
@@ -75,12 +75,14 @@ export function* judgementOf(
 /** Returns the figures of one design. For a first screen, most are computed only if they are read. */
 export function* designOf(
   name: Design['name'],
-  { wish, search }: { readonly wish: Wish; readonly search: Search },
+  { wish, search }: { readonly wish: Wish; readonly search: DesignSearch },
   found: FoundDesign,
 ): Steps<Design> {
   const { language, horizon, isBrief } = wish.options;
   const { design, described } = found;
-  const worst: WorstFailure = isBrief ? { simulated: null } : yield* simulatingWorst(described, wish);
+  const worst: SimulatedWorstFailure = isBrief
+    ? { simulated: null }
+    : yield* simulatingWorst(described, wish);
   const yearly = isBrief ? undefined : yield* yearOf(found);
   const purchases = isBrief ? [] : yield* purchasesOf(wish, found, search);
   const known = {

@@ -42,7 +42,7 @@ import { cloudCatalogue, cloudTestMachines } from './cloud-catalogue';
 import { changesOf, type PlanChanges, planLines } from './plan-lines';
 import type { Odds, Reserve } from './recommend/future-loads';
 
-export interface DesignOptions {
+export interface DesignRequest {
   readonly language: Language;
   readonly flags?: PlanFlags;
   /** The keys that an editor's form changes in the plan. `answerPlan` has checked them. */
@@ -79,7 +79,7 @@ export interface Wish {
   readonly plan: Plan;
   readonly machines: readonly CatalogueMachine[];
   /** The options, with the defaults filled in. */
-  readonly options: DesignOptions & { readonly horizon: number; readonly platform: Platform };
+  readonly options: DesignRequest & { readonly horizon: number; readonly platform: Platform };
   /**
    * A function that raises the demand for which nodes are counted, to leave spare capacity. By default, the middle
    * estimates are used.
@@ -125,7 +125,7 @@ const messages = {
 };
 
 /** Reads the wish. Refuses a plan or a flag with an error, because a design for part of a plan would be wrong. */
-export function readWish(file: InputFile | undefined, options: DesignOptions): Result<Wish> {
+export function readWish(file: InputFile | undefined, options: DesignRequest): Result<Wish> {
   const parsed = parseFile(file?.path ?? 'topology.plan.yaml', file?.text ?? '');
   if (readParsed(parsed).clusters.length > 0)
     return { ok: false, problem: message(messages.topology, { path: parsed.path }) };

@@ -14,7 +14,7 @@ import type { FailureDomain } from '../../model/description/failures/levels';
 import type { Design } from '../../model/results/design-result';
 import { survivalOf, type Wish } from './wish';
 
-export interface WorstFailure {
+export interface SimulatedWorstFailure {
   /** The downtime. Null if no failure has to be survived, or if service does not return. */
   readonly simulated: Design['simulated'];
   /** Why the design does not survive the simulated failure. */
@@ -28,13 +28,13 @@ export interface WorstFailure {
 const simulationLengthMs = 5 * 60_000;
 
 /** The verdict on a design and its figures both ask for the simulation. */
-const simulations = new WeakMap<Description, WorstFailure>();
+const simulations = new WeakMap<Description, SimulatedWorstFailure>();
 
 /**
  * Simulates the failure with the slowest recovery if the plan has `objectives.rto`, and otherwise the loss of the
  * largest failure domain.
  */
-export function* simulatingWorst(described: Description, wish: Wish): Steps<WorstFailure> {
+export function* simulatingWorst(described: Description, wish: Wish): Steps<SimulatedWorstFailure> {
   const worst = simulations.get(described) ?? (yield* withoutProgress(simulatingAnew(described, wish)));
   simulations.set(described, worst);
   return worst;
@@ -45,7 +45,7 @@ export function withoutProgress<T>(steps: Generator<unknown, T>): Steps<T> {
   return mapProgress(steps, () => undefined);
 }
 
-function* simulatingAnew(described: Description, wish: Wish): Generator<unknown, WorstFailure> {
+function* simulatingAnew(described: Description, wish: Wish): Generator<unknown, SimulatedWorstFailure> {
   const [rto] = wish.plan.objectives.rto ? yield* judgingObjectives(described, 0, { only: ['rto'] }) : [];
   const failure = rto?.failure ?? largestDomain(described, survivalOf(wish));
   if (failure === undefined) return { simulated: null };

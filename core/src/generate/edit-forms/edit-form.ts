@@ -21,7 +21,7 @@ export interface EditForm {
   /** Spreads a list that is pasted into a field over the fields from there on. Such a form has one field in each row. */
   readonly spread?: (field: string, text: string) => Result<Filled>;
   /** Returns what the user must confirm, given the proposal with the typed values. */
-  readonly doubtsOf?: (typed: Typed, after: Proposal) => readonly Doubt[];
+  readonly doubtsOf?: (typed: Typed, after: Proposal) => readonly LikelySlip[];
 }
 
 export interface Filled {
@@ -31,7 +31,7 @@ export interface Filled {
 }
 
 /** A value that is valid, but probably a mistake. */
-export interface Doubt {
+export interface LikelySlip {
   readonly field: string;
   readonly text: Message;
 }

@@ -54,7 +54,7 @@ const importHeading = /^# (?:Imported by Regionwise|由 Regionwise 导入)/m;
  * The result of an addition. `isUnrelated` means that the output does not belong to the earlier files, and may be
  * imported alone.
  */
-export type Addition = ImportAnswer & { readonly isUnrelated?: true };
+export type AddedImport = ImportAnswer & { readonly isUnrelated?: true };
 
 /**
  * Returns the files that change when `files` are added to an earlier import. New nodes, labels, settings and tables
@@ -65,7 +65,7 @@ export function addToImport(
   folder: EarlierImport,
   givenFiles: readonly InputFile[],
   options: Pick<ImportOptions, 'language' | 'today'>,
-): Addition {
+): AddedImport {
   const files = givenFiles.map(splitRows);
   const textOf = (path: string) => folder.files.find((file) => file.path === path)?.text;
   const earlier = readEarlier(folder);

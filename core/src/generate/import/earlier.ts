@@ -6,9 +6,9 @@
 import { tr } from '../../base/messages/message';
 import { asMap, textAt } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import type { Plan, Table } from '../../input/formats/plan/plan';
+import type { Plan, PlannedTable } from '../../input/formats/plan/plan';
 import { historyPath } from '../../input/import/history/history';
-import type { ImportedDump, ImportedNode, Inventory, Labels } from '../../input/import/inventory';
+import type { ImportedDump, ImportedLabels, ImportedNode, Inventory } from '../../input/import/inventory';
 import { kubectlFileNames } from '../../input/import/kubectl/file-names';
 import type { KubectlNode } from '../../input/import/kubectl/listing';
 import { readPasted } from '../../input/import/read';
@@ -78,7 +78,7 @@ function nodesOf(cluster: Cluster, plan: Plan | undefined): Inventory {
     const state = shown?.states.get(id)?.word ?? (shown?.seenRoles.has(role) ? 'Up' : undefined);
     // On Kubernetes, the plan's `hosts` hold the location of each Pod.
     const labels = kubernetes && plan?.hosts.get(id)?.labels;
-    const location: Labels = Object.fromEntries(labels?.map(({ key, value }) => [key, value]) ?? []);
+    const location: ImportedLabels = Object.fromEntries(labels?.map(({ key, value }) => [key, value]) ?? []);
     const machine = location['kubernetes.io/hostname'] ?? location.host;
     if (machine !== undefined)
       machines.set(machine, { name: machine, labels: new Map(Object.entries(location)) });
@@ -131,7 +131,7 @@ function otherFactsOf(cluster: Cluster | undefined, plan: Plan | undefined): Inv
   };
 }
 
-function tableOf({ name, rows, row, primary, indexes }: Table) {
+function tableOf({ name, rows, row, primary, indexes }: PlannedTable) {
   if (name === undefined) return [];
   return {
     name: name.value,

@@ -28,7 +28,7 @@ import { type KnownPast, tikvOf } from '../../input/import/history/known';
 import { otherFilesOf } from '../../input/import/history/other-files';
 import { trendRemarks } from '../../input/import/history/remarks';
 import { trendOf } from '../../input/import/history/trend';
-import type { Measurement } from '../../input/import/inventory';
+import type { ImportedMeasurement } from '../../input/import/inventory';
 import type { ImportedHistory } from '../../model/results/import-result';
 import { rangeYaml } from './workload';
 
@@ -48,7 +48,7 @@ export interface HistoryImport {
   readonly days: readonly HistoryDay[];
   /** The day of the amount, if that comes from a file. */
   readonly asOf: Day | undefined;
-  readonly measured: readonly Measurement[];
+  readonly measured: readonly ImportedMeasurement[];
   readonly warnings: readonly Message[];
   readonly notes: readonly Message[];
 }

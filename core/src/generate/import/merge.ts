@@ -11,13 +11,13 @@ import { mergeConfigs } from '../../input/formats/pd/config';
 import { readReplication } from '../../input/formats/replication';
 import type {
   ImportedDump,
+  ImportedMeasurement,
   ImportedNode,
   ImportedTable,
   Inventory,
-  Measurement,
 } from '../../input/import/inventory';
 import { mergedNodes, withLostNodes } from '../../input/import/kubectl/listing';
-import type { Schema } from '../../input/import/schema/schema';
+import type { SqlSchema } from '../../input/import/schema/schema';
 import type { DumpFacts } from './from-dumps';
 import { mergedDumps } from './merged-dumps';
 import { hasOnlySomeStores } from './one-store-list';
@@ -29,10 +29,10 @@ export interface MergedImport
   extends Pick<Inventory, 'name' | 'namespace' | 'version' | 'hasTls' | 'exporterPorts'> {
   readonly nodes: readonly ImportedNode[];
   readonly tables: readonly ImportedTable[];
-  readonly schema: Schema;
+  readonly schema: SqlSchema;
   /** At most one dump of each kind. */
   readonly dumps: readonly ImportedDump[];
-  readonly measured: readonly Measurement[];
+  readonly measured: readonly ImportedMeasurement[];
   /** PD's settings. */
   readonly config?: MapNode;
   /** True if a TiFlash holds Regions, which proves that placement rules exist. */
@@ -47,7 +47,7 @@ export interface MergedImport
 export const tiflashPorts = { tcp: 9000, service: 3930 };
 
 /** Merges the parts. If two sources differ, the earlier one wins. */
-export function merge(parts: readonly DumpFacts[], schema: Schema): MergedImport {
+export function merge(parts: readonly DumpFacts[], schema: SqlSchema): MergedImport {
   const firstDefined = <Key extends keyof DumpFacts>(key: Key) =>
     parts.find((part) => part[key] !== undefined)?.[key];
   const { nodes } = namePods(parts);

@@ -5,7 +5,7 @@ import { type Language, message, render, tr, translate } from '../../base/messag
 import { paragraph } from '../../base/messages/punctuation';
 import { commentLine, type EditValue, flowText, stringText } from '../../base/text/edit/render';
 import { sizeKeys } from '../../input/formats/plan/other-sizes';
-import type { ImportedNode, Measurement } from '../../input/import/inventory';
+import type { ImportedMeasurement, ImportedNode } from '../../input/import/inventory';
 import { hostAndPort, isTombstoneNode, type MergedImport } from './merge';
 import { machineOf } from './shares';
 import { workloadLines } from './workload';
@@ -17,7 +17,7 @@ const messages = {
 };
 
 /** Returns a measured value, followed by a comment that names its source and its doubts. */
-function measuredText({ value, source, doubts = [] }: Measurement, language: Language): string {
+function measuredText({ value, source, doubts = [] }: ImportedMeasurement, language: Language): string {
   const comment =
     doubts.length > 0 ? message(messages.doubted, { source, doubts: paragraph(doubts) }) : source;
   return `${value} ${commentLine(render(comment, language))}`;

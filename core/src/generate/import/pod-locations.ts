@@ -3,7 +3,7 @@
 import { groupBy } from '../../base/collections/maps';
 import { hostnameKey } from '../../engines/scheduler/model';
 import { sentValue } from '../../input/cluster/node-locations';
-import type { ImportedNode, Labels } from '../../input/import/inventory';
+import type { ImportedLabels, ImportedNode } from '../../input/import/inventory';
 
 /**
  * Sets `machineLocation` on each Pod whose Kubernetes Node is known. All Pods get the same label keys as the stores, so
@@ -12,7 +12,7 @@ import type { ImportedNode, Labels } from '../../input/import/inventory';
  */
 export function withPodLocations(
   nodes: readonly ImportedNode[],
-  machines: ReadonlyMap<string, Labels>,
+  machines: ReadonlyMap<string, ImportedLabels>,
   levels: readonly string[],
 ): ImportedNode[] {
   const keys = [...new Set([...levels, ...nodes.flatMap(({ labels = {} }) => Object.keys(labels))])];
@@ -26,7 +26,7 @@ export function withPodLocations(
   return nodes.map((node) => {
     const { machine, labels = {} } = node;
     if (machine === undefined) return node;
-    const machineLabels: Labels = { [hostnameKey]: machine, ...machines.get(machine) };
+    const machineLabels: ImportedLabels = { [hostnameKey]: machine, ...machines.get(machine) };
     const labelOnSameMachine = (key: string) =>
       byMachine.get(machine)?.find((other) => other.labels?.[key])?.labels?.[key];
     const pairs = [...keys, ...addedKeys].flatMap((key) => {

@@ -6,7 +6,7 @@
 import { filled, formatIn, type Language, tr } from '../../base/messages/message';
 import { replicaSetting } from '../../input/cluster/tiflash-statements';
 import type { ImportedDump } from '../../input/import/inventory';
-import type { Schema } from '../../input/import/schema/schema';
+import type { SqlSchema } from '../../input/import/schema/schema';
 import type { TiflashAssignment } from '../../input/import/schema/session';
 
 export const policiesPath = 'policies.sql';
@@ -29,7 +29,7 @@ function showPolicy(name: string): string {
  * Returns the names of the policies that are used but that no file defines. `placed` lists the tables and partitions
  * with their policies, and `ranges` the key ranges with theirs.
  */
-function undefinedPolicies({ policies, placed, ranges }: Schema): string[] {
+function undefinedPolicies({ policies, placed, ranges }: SqlSchema): string[] {
   const usedByLowerCaseName = new Map(
     [...placed, ...ranges].flatMap(({ policy }) =>
       policy === undefined ? [] : [[policy.toLowerCase(), policy] as const],
@@ -43,7 +43,7 @@ function undefinedPolicies({ policies, placed, ranges }: Schema): string[] {
  * Returns the advice to import the definitions of the undefined policies, as a list of one item. The list is empty if
  * all are defined, or if a dump of PD's rules already shows their effect.
  */
-export function missingPolicies(schema: Schema, dumps: readonly ImportedDump[]) {
+export function missingPolicies(schema: SqlSchema, dumps: readonly ImportedDump[]) {
   const names = undefinedPolicies(schema);
   if (names.length === 0 || dumps.some(({ kind }) => kind === 'rules')) return [];
   const args = { names: names.join(', '), command: names.map(showPolicy).join(' ') };
@@ -58,7 +58,7 @@ function replicaStatement({ database, table, replicas: { count, labels } }: Tifl
 }
 
 /** Returns the SQL file, or no file if the schema has neither placement nor TiFlash replicas. */
-export function policiesFiles(schema: Schema, language: Language): { path: string; text: string }[] {
+export function policiesFiles(schema: SqlSchema, language: Language): { path: string; text: string }[] {
   const format = formatIn(language);
   const lines = [
     ...undefinedPolicies(schema).map(

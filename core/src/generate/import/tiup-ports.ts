@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import type { ImportedNode, Ports } from '../../input/import/inventory';
-import type { Field } from '../../input/schemas/tiup/field';
+import type { TopologyField } from '../../input/schemas/tiup/field';
 import { monitored } from '../../input/schemas/tiup/map-sections';
 import { sectionOfRole } from '../../input/schemas/tiup/topology';
 import { hostAndPort, hostOf, tiflashPorts } from './merge';
@@ -99,10 +99,10 @@ function takeDisabledPort(taken: Set<number>): number {
   return port;
 }
 
-function defaultOf(fields: readonly Field[], key: string): number {
+function defaultOf(fields: readonly TopologyField[], key: string): number {
   return Number(fields.find(({ name }) => name === key)?.fallback ?? 0);
 }
 
-function withoutDefaults(ports: Ports, fields: readonly Field[]): Ports {
+function withoutDefaults(ports: Ports, fields: readonly TopologyField[]): Ports {
   return Object.fromEntries(Object.entries(ports).filter(([key, port]) => port !== defaultOf(fields, key)));
 }

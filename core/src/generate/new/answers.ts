@@ -11,12 +11,12 @@ import {
   defaultCopies,
   platforms,
   type StarterRequirements,
-  type Survival,
+  type SurvivalWish,
   survivals,
 } from './wishes';
 
 /** The typed or chosen answers, by the name of the question. A missing answer has yet to be asked for. */
-export type Answers = Readonly<
+export type StarterAnswers = Readonly<
   Partial<Record<Exclude<keyof StarterRequirements, 'dataKind'> | 'data-kind', string>>
 >;
 
@@ -97,7 +97,11 @@ function readNames(text: string, { maxCount, isName, invalidName }: NameKind): R
  * Parses the failure to survive. If these machines and zones cannot survive it, the refusal says what they can
  * survive.
  */
-export function readSurvival(text: string, machines: CountOrNames, zones: CountOrNames): Result<Survival> {
+export function readSurvival(
+  text: string,
+  machines: CountOrNames,
+  zones: CountOrNames,
+): Result<SurvivalWish> {
   const level = survivals.find((survival) => survival === text.trim().toLowerCase());
   if (level === undefined) return refused(messages.survive);
   if (level !== 'nothing' && machines.count < defaultCopies) {

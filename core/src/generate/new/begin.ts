@@ -6,13 +6,13 @@ import { dataMeasures, readDataKind } from '../../input/formats/plan/other-sizes
 import type { NodePool } from '../../model/results/design-result';
 import { planPath } from '../../workspace/plans';
 import {
-  type Answers,
   maxStarterMachines,
   readData,
   readMachines,
   readPlatform,
   readSurvival,
   readZones,
+  type StarterAnswers,
 } from './answers';
 import { defaultTopologyNames, type StarterFile, starterFiles, starterPools } from './files';
 import { type Question, toQuestion } from './question';
@@ -45,7 +45,7 @@ const messages = {
  * Reads the answers in order, and returns the first question whose answer is missing or invalid. If all are valid,
  * returns the files.
  */
-export function beginCluster(answers: Answers, options: StarterOptions): Beginning {
+export function beginCluster(answers: StarterAnswers, options: StarterOptions): Beginning {
   const { language } = options;
   const ask = (
     id: keyof typeof questions,

@@ -7,7 +7,7 @@ import type { InputFile } from '../../workspace/files';
 import { planPath } from '../../workspace/plans';
 import { openWorkspace } from '../../workspace/workspace';
 import { kubernetesFile } from './kubernetes-file';
-import type { Layout, Machine } from './layout';
+import type { StarterLayout, StarterMachine } from './layout';
 import { explanationLines } from './messages';
 import type { Pods } from './node-pools';
 import { locationLabelsText, tiupFile } from './tiup-file';
@@ -28,7 +28,7 @@ export interface ClusterFileInputs {
 
 /** Returns the topology, then its plan. */
 export function clusterFiles(
-  layout: Layout,
+  layout: StarterLayout,
   { platform, name, purpose, pods, planLines }: ClusterFileInputs,
   language: Language,
 ): [InputFile, InputFile] {
@@ -58,7 +58,7 @@ export function clusterFiles(
  * Returns the plan's `hosts` section, with the location of each machine that runs no store. Stores have labels in the
  * topology.
  */
-function hostLines(machines: readonly Machine[], language: Language): readonly string[] {
+function hostLines(machines: readonly StarterMachine[], language: Language): readonly string[] {
   const lines = machines
     .filter(({ tikv, tiflash }) => !tikv && !tiflash)
     .map((machine) => `  ${stringText(machine.address)}: { labels: { ${locationLabelsText(machine)} } }`);

@@ -8,12 +8,12 @@ import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { exceedsAnyLimit, needsNodes } from '../../model/capacity/judge';
 import type { Usage } from '../../model/capacity/usage';
 import type { NodePool } from '../../model/results/design-result';
-import type { End } from '../../model/sizing/intervals';
+import type { IntervalEnd } from '../../model/sizing/intervals';
 import type { InputFile } from '../../workspace/files';
 import { maxStarterMachines } from './answers';
 import { clusterFiles, describeWritten } from './cluster-files';
 import { defaultPods } from './kubernetes-file';
-import { type Layout, layOut } from './layout';
+import { layOut, type StarterLayout } from './layout';
 import { explanationLines } from './messages';
 import { nodePoolsOf } from './node-pools';
 import type { StarterRequirements } from './wishes';
@@ -79,7 +79,7 @@ function filesFor(
 }
 
 function planLinesOf(
-  { isShared }: Layout,
+  { isShared }: StarterLayout,
   { platform, survive, data, dataKind = 'data' }: StarterRequirements,
   diskBytes: number | undefined,
   language: Language,
@@ -130,7 +130,7 @@ function machinesFor(wishes: StarterRequirements): number | undefined {
  * - undefined, which means that the cluster needs more stores.
  */
 function diskBytesFor(wishes: StarterRequirements): number | undefined {
-  const isEnough = (diskBytes: number, end: End) => {
+  const isEnough = (diskBytes: number, end: IntervalEnd) => {
     const described = describeWritten(filesFor(wishes, defaultTopologyNames.tiup, diskBytes, 'en'));
     // Ignore a limit unless adding nodes would help. For the high estimate, check only disk space.
     const isRelevant = (usage: Usage) =>

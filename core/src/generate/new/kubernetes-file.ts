@@ -11,9 +11,9 @@ import { zoneKey } from '../../input/formats/operator/pod-outcomes';
 import type { NodePool } from '../../model/results/design-result';
 import type { Component } from '../../model/results/size-result';
 import { poolLines } from '../../present/summaries/design/pools';
-import { gracefulSeconds, type Layout, mustEnableRules } from './layout';
+import { gracefulSeconds, mustEnableRules, type StarterLayout } from './layout';
 import { explanationLines, maxColumns, survivalCommentKeys } from './messages';
-import { nodePoolsOf, type Pods, type Resources, tiflashComponent } from './node-pools';
+import { nodePoolsOf, type PodResources, type Pods, tiflashComponent } from './node-pools';
 import { componentHead, objectHead } from './sections';
 import { cacheCapacity, isOnS3, policyFileName, s3Settings } from './tiflash-s3';
 import { levelsOf } from './tiup-file';
@@ -23,7 +23,7 @@ import { defaultCopies, type Purpose } from './wishes';
  * Returns PD's location label for a level. If TiDB reads from the replica in its own zone (`readsClose`), the label
  * must have the short name `zone`. TiDB Operator translates short names to the Node's labels.
  */
-export function storeLabel({ readsClose }: Layout, level: string): string {
+export function storeLabel({ readsClose }: StarterLayout, level: string): string {
   if (readsClose) return level;
   return level === 'host' ? hostnameKey : `topology.kubernetes.io/${level}`;
 }
@@ -40,7 +40,7 @@ export function defaultPods(diskBytes: number | undefined): Pods {
 
 /** Returns the text of the manifest. `name` is the name of its file. */
 export function kubernetesFile(
-  layout: Layout,
+  layout: StarterLayout,
   purpose: Purpose,
   { name, pods }: { readonly name: string; readonly pods: Pods },
   language: Language,
@@ -167,9 +167,9 @@ export function kubernetesFile(
  * labels are written, because TiDB Operator copies them from the Kubernetes Nodes.
  */
 function tiflashLines(
-  layout: Layout,
+  layout: StarterLayout,
   mode: TiFlashMode,
-  pod: Resources | undefined,
+  pod: PodResources | undefined,
   comments: readonly string[],
   bucketComment: readonly string[],
 ): readonly string[] {
@@ -202,13 +202,13 @@ function tiflashLines(
 }
 
 /** Returns `spec.tiproxy`. TiProxy has its own releases, so it cannot use the cluster's version. */
-function tiproxyLines(count: number, pod: Resources): readonly string[] {
+function tiproxyLines(count: number, pod: PodResources): readonly string[] {
   return [...componentHead('tiproxy', count, ['    version: v1.3.2']), ...resources(pod), '    config: {}'];
 }
 
 function ticdcLines(
   count: number,
-  { storage, ...pod }: Resources,
+  { storage, ...pod }: PodResources,
   comments: readonly string[],
 ): readonly string[] {
   const directory = '/var/lib/ticdc-data';
@@ -227,7 +227,7 @@ function ticdcLines(
  * examples/basic/tidb-monitor.yaml.
  */
 function monitorLines(
-  { storage, ...pod }: Resources,
+  { storage, ...pod }: PodResources,
   version: string,
   hasComputeCluster: boolean,
 ): readonly string[] {
@@ -300,7 +300,7 @@ function tolerationLine(key: string, value: string): string {
 }
 
 /** Returns the resources of a Pod, with requests equal to limits. */
-function resources({ cpu, memory, storage }: Resources): readonly string[] {
+function resources({ cpu, memory, storage }: PodResources): readonly string[] {
   const cpuAndMemory = [`      cpu: "${cpu}"`, `      memory: ${memory}`];
   return [
     '    requests:',

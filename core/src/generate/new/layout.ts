@@ -6,7 +6,7 @@ import { pdHas } from '../../model/facts/pd-versions';
 import type { NamedLayout } from './named-layouts';
 import { defaultCopies, type StarterRequirements } from './wishes';
 
-export interface Machine {
+export interface StarterMachine {
   readonly address: string;
   readonly zone: string;
   /** Set only if the machines are in several regions. */
@@ -22,9 +22,9 @@ export interface Machine {
   readonly monitoring: boolean;
 }
 
-export interface Layout {
+export interface StarterLayout {
   /** The machines, ordered by zone. */
-  readonly machines: readonly Machine[];
+  readonly machines: readonly StarterMachine[];
   readonly zones: readonly string[];
   /**
    * True if the copies are spread over the zones. Each zone then has the same number of stores. False with fewer than
@@ -71,7 +71,7 @@ export function layOut({
   platform,
   machines,
   zones,
-}: Pick<StarterRequirements, 'platform' | 'machines' | 'zones'>): Layout {
+}: Pick<StarterRequirements, 'platform' | 'machines' | 'zones'>): StarterLayout {
   const zoneNames =
     zones.given ?? Array.from({ length: zones.count }, (_, zoneIndex) => exampleZone(platform, zoneIndex));
   const hasZones = zoneNames.length >= defaultCopies;
@@ -125,7 +125,7 @@ export function exampleAddress(zoneIndex: number, indexInZone: number): string {
 }
 
 /** Returns true if the cluster gets rules for its leaders, and its version has placement rules off by default. */
-export function mustEnableRules({ leaderZone, farRegion, version }: Layout): boolean {
+export function mustEnableRules({ leaderZone, farRegion, version }: StarterLayout): boolean {
   return (leaderZone ?? farRegion) !== undefined && !pdHas('placementRules', version);
 }
 

@@ -8,7 +8,7 @@ import { commandTargetOf } from '../../answers/diagnosis/advice/command-target';
 import { type Language, message, render, tr } from '../../base/messages/message';
 import { rendered, type Words } from '../../base/messages/rendered';
 import { sanitizeLine } from '../../base/messages/sanitize';
-import type { Rule, RuleRole } from '../../engines/placement/model/rule';
+import type { PdRule, RuleRole } from '../../engines/placement/model/rule';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import type { Description } from '../../model/description/describe';
 import {
@@ -39,7 +39,7 @@ export const leaderRuleIds = {
 } as const;
 
 /** Returns the rules that keep the leaders in these places. */
-export function leaderRulesOf(cluster: RuledCluster, places: LeaderPlaces): Rule[] {
+export function leaderRulesOf(cluster: RuledCluster, places: LeaderPlaces): PdRule[] {
   const { copies } = cluster;
   const { leader, leaderArea, inDomain, inArea, far } = leaderPlacementOf(cluster, places);
   const constraint = (op: 'in' | 'notIn', label: StoreLabel | undefined) =>
@@ -48,8 +48,8 @@ export function leaderRulesOf(cluster: RuledCluster, places: LeaderPlaces): Rule
     id: string,
     role: RuleRole,
     count: number,
-    labelConstraints: Rule['labelConstraints'],
-  ): Rule => ({
+    labelConstraints: PdRule['labelConstraints'],
+  ): PdRule => ({
     groupId: 'pd',
     id,
     index: 0,

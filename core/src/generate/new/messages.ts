@@ -1,5 +1,5 @@
 /** Provides the comments that are written into the files of a new cluster. */
-import { type Arguments, type Language, message, render, tr } from '../../base/messages/message';
+import { type Language, type MessageArguments, message, render, tr } from '../../base/messages/message';
 import { wrapped } from '../../model/results/width';
 
 const commentTexts = {
@@ -97,7 +97,7 @@ export function explanationLines(
   key: keyof typeof commentTexts,
   language: Language,
   column: number,
-  args: Arguments = {},
+  args: MessageArguments = {},
 ): readonly string[] {
   const text = render(message(commentTexts[key], args), language);
   const prefix = `${' '.repeat(column)}# `;

@@ -15,9 +15,9 @@ import { zoneKey } from '../../input/formats/operator/pod-outcomes';
 import type { DesignNodes, NodePool } from '../../model/results/design-result';
 import type { Component } from '../../model/results/size-result';
 import { instancesOf, roleOf } from '../../model/sizing/components';
-import type { Layout, Machine } from './layout';
+import type { StarterLayout, StarterMachine } from './layout';
 
-export interface Resources {
+export interface PodResources {
   readonly cpu: number;
   readonly memory: string;
   readonly storage?: string;
@@ -27,7 +27,7 @@ export interface Resources {
 
 /** The resources of one Pod of each component. */
 export type Pods = Readonly<
-  Record<'pd' | 'tikv' | 'tidb', Resources> & Partial<Record<SizedRole, Resources>>
+  Record<'pd' | 'tikv' | 'tidb', PodResources> & Partial<Record<SizedRole, PodResources>>
 >;
 
 /** The key of a pool's label. Source: TiDB Operator v1.6, examples/aws/tidb-cluster.yaml. */
@@ -41,8 +41,8 @@ export function tiflashComponent(mode: TiFlashMode): Component {
  * Returns the pools. Components that share any machine get one pool, in which every Node has room for a Pod of each,
  * because the scheduler chooses which Nodes they share.
  */
-export function nodePoolsOf({ machines, hasZones }: Layout, pods: Pods): NodePool[] {
-  const componentsOn = (machine: Machine): Component[] => [
+export function nodePoolsOf({ machines, hasZones }: StarterLayout, pods: Pods): NodePool[] {
+  const componentsOn = (machine: StarterMachine): Component[] => [
     ...(['pd', 'tikv', 'tidb', ...companionRoles] as const).filter((role) => machine[role] && pods[role]),
     ...(machine.tiflash ? [tiflashComponent(machine.tiflash)] : []),
   ];

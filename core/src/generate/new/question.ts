@@ -15,7 +15,7 @@ import {
  * One answer that the user can pick. `Text` is an untranslated `Template` in a definition, and `string` once the
  * language is chosen.
  */
-export interface Choice<Text = Template> {
+export interface QuestionChoice<Text = Template> {
   readonly value: string;
   readonly label: Text;
   readonly detail: Text;
@@ -25,7 +25,7 @@ export interface QuestionDefinition<Text = Template> {
   /** The key of the answer. */
   readonly id: string;
   readonly title: Text;
-  readonly choices: readonly Choice<Text>[];
+  readonly choices: readonly QuestionChoice<Text>[];
   /** The value of the choice that is suggested. */
   readonly suggested: string;
   /** A hint on what else may be typed. Absent if only the choices are valid. */
@@ -43,7 +43,11 @@ export interface Question extends QuestionDefinition<string> {
 }
 
 /** Returns a choice. Without a label, the choice shows its value. */
-export function choice(value: string, label: Template = verbatim(value), detail: Template = tr('')): Choice {
+export function choice(
+  value: string,
+  label: Template = verbatim(value),
+  detail: Template = tr(''),
+): QuestionChoice {
   return { value, label, detail };
 }
 

@@ -1,6 +1,12 @@
 /** Writes starter scenarios. They name real parts of the cluster, so each runs without edits. */
 
-import { type Arguments, formatIn, type Language, type Template, tr } from '../../base/messages/message';
+import {
+  formatIn,
+  type Language,
+  type MessageArguments,
+  type Template,
+  tr,
+} from '../../base/messages/message';
 import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Plan } from '../../input/formats/plan/plan';
@@ -67,7 +73,7 @@ export function scenarioDrafts(
   const draftFromLines = (
     name: string,
     title: Template,
-    args: Arguments,
+    args: MessageArguments,
     body: readonly string[],
     expect: string[],
   ) => {
@@ -84,7 +90,7 @@ export function scenarioDrafts(
   const draftFromEvents = (
     name: string,
     title: Template,
-    args: Arguments,
+    args: MessageArguments,
     events: string[],
     expect: string[],
   ) => draftFromLines(name, title, args, ['events:', ...yamlItems(events)], expect);

@@ -1,6 +1,6 @@
 /** Provides the settings and the bucket policy that TiFlash on S3 needs in a new cluster. */
 
-import type { Layout } from './layout';
+import type { StarterLayout } from './layout';
 
 export const policyFileName = 'tiflash-s3-policy.json';
 
@@ -15,7 +15,7 @@ export const s3Settings = {
   root: `/${root}`,
 } as const;
 
-export function isOnS3({ machines }: Layout): boolean {
+export function isOnS3({ machines }: StarterLayout): boolean {
   return machines.some(({ tiflash }) => tiflash === 'write');
 }
 
@@ -23,7 +23,7 @@ export function isOnS3({ machines }: Layout): boolean {
  * Returns the cache size of a Compute Node in bytes, rounded down to whole MB. A fifth of the disk is left for logs
  * and for queries that spill to disk.
  */
-export function cacheCapacity({ tiflashDiskBytes = 0 }: Pick<Layout, 'tiflashDiskBytes'>): number {
+export function cacheCapacity({ tiflashDiskBytes = 0 }: Pick<StarterLayout, 'tiflashDiskBytes'>): number {
   return Math.floor((0.8 * tiflashDiskBytes) / 1e6) * 1e6;
 }
 

@@ -6,12 +6,12 @@
 import { shellWord } from '../../answers/actions/shell';
 import type { SizedRole } from '../../base/facts/hardware';
 import type { Role } from '../../base/facts/roles';
-import type { Arguments, Language } from '../../base/messages/message';
+import type { Language, MessageArguments } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import { gib, mib } from '../../base/units/factors';
 import { cacheShareOfLimit, defaultLimitShares, newParts } from '../../model/sizing/memory/division';
 import { cacheKey, processLimitKey, sizeText, usageLimitKey } from '../../model/sizing/memory/size-keys';
-import { gracefulSeconds, type Layout, type Machine, mustEnableRules } from './layout';
+import { gracefulSeconds, mustEnableRules, type StarterLayout, type StarterMachine } from './layout';
 import { explanationLines, survivalCommentKeys } from './messages';
 import { farStoreSettings } from './named-layouts';
 import { hostLine, serverSection } from './sections';
@@ -24,7 +24,7 @@ const pdBytes = 512 * mib;
 const cacheLine = (partBytes: number) =>
   `    ${cacheKey}: ${sizeText('tikv', cacheKey, cacheShareOfLimit * partBytes)}`;
 
-export function tiupFile(layout: Layout, purpose: Purpose, name: string, language: Language): string {
+export function tiupFile(layout: StarterLayout, purpose: Purpose, name: string, language: Language): string {
   // `split` is set if each TiKV machine runs several stores. It holds the number of stores and the machine's hardware.
   const { machines, hasZones, copies, version, split: splitMachine, tidbMemoryBytes } = layout;
   const hasFullCopyInEachZone = hasZones && layout.zones.length <= copies;
@@ -40,9 +40,9 @@ export function tiupFile(layout: Layout, purpose: Purpose, name: string, languag
         .filter((machine) => machine[role])
         .flatMap((machine, index) => [hostLine(machine.address), ...extraLines(machine, index)]),
     );
-  const labelsLine = (machine: Machine, host: string) =>
+  const labelsLine = (machine: StarterMachine, host: string) =>
     `      server.labels: { ${hasZones || machine.rack ? `${locationLabelsText(machine)}, ` : ''}host: ${host} }`;
-  const zoneLines = (machine: Machine) =>
+  const zoneLines = (machine: StarterMachine) =>
     hasZones ? ['    config:', `      labels: { ${locationLabelsText(machine)} }`] : [];
   const [storeBytes = 0, tidbBytes = 0] = newParts(
     layout.sharedMemoryBytes ?? 64 * gib,
@@ -50,7 +50,7 @@ export function tiupFile(layout: Layout, purpose: Purpose, name: string, languag
     pdBytes,
   );
   // Returns TiDB's memory limit if the machine also runs TiKV or PD. Otherwise returns a falsy value.
-  const tidbMemoryLimit = ({ tikv, pd }: Machine) => {
+  const tidbMemoryLimit = ({ tikv, pd }: StarterMachine) => {
     const bytes = tikv ? tidbBytes : pd && tidbMemoryBytes;
     return bytes && sizeText('tidb', processLimitKey, bytes / defaultLimitShares.tidb);
   };
@@ -164,7 +164,7 @@ export function tiupFile(layout: Layout, purpose: Purpose, name: string, languag
 }
 
 /** Returns the location labels of a machine, such as `region: east, zone: z1` or `rack: rack1`. */
-export function locationLabelsText({ region, zone, rack }: Machine): string {
+export function locationLabelsText({ region, zone, rack }: StarterMachine): string {
   if (rack !== undefined) return `rack: ${rack}`;
   return `${region === undefined ? '' : `region: ${stringText(region)}, `}zone: ${stringText(zone)}`;
 }
@@ -182,7 +182,7 @@ function storeShareLines({
   cpuCores,
   memoryBytes,
   diskBytes,
-}: NonNullable<Layout['split']>): string[] {
+}: NonNullable<StarterLayout['split']>): string[] {
   const perStore = (bytes: number) => `${Math.floor(bytes / stores / mib)}MiB`;
   const [partBytes = 0] = newParts(
     memoryBytes,
@@ -200,7 +200,7 @@ function storeShareLines({
  * Returns the settings of a TiFlash Write Node or Compute Node. A coupled TiFlash, which has its data on local disks,
  * needs none.
  */
-function modeLines({ tiflash }: Machine, layout: Layout): string[] {
+function modeLines({ tiflash }: StarterMachine, layout: StarterLayout): string[] {
   if (tiflash === 'coupled') return [];
   const cache = [
     '      storage.remote.cache.dir: /tidb-data/tiflash-cache',
@@ -215,19 +215,19 @@ function modeLines({ tiflash }: Machine, layout: Layout): string[] {
 }
 
 /** Returns the keys for PD's `location-labels`, widest first. */
-export function levelsOf({ hasZones, machines }: Layout): string[] {
+export function levelsOf({ hasZones, machines }: StarterLayout): string[] {
   if (!hasZones) return machines[0]?.rack === undefined ? ['host'] : ['rack', 'host'];
   return [...(machines[0]?.region === undefined ? [] : ['region']), 'zone', 'host'];
 }
 
-type ServerLines = (machine: Machine, index: number) => readonly string[];
+type ServerLines = (machine: StarterMachine, index: number) => readonly string[];
 
 function replicationLines(
-  layout: Layout,
+  layout: StarterLayout,
   commentLines: (
     key: Parameters<typeof explanationLines>[0],
     column: number,
-    args?: Arguments,
+    args?: MessageArguments,
   ) => readonly string[],
 ): readonly string[] {
   const { hasZones, stores, zones, copies, isolation, machines } = layout;

@@ -7,14 +7,14 @@ export type Platform = (typeof platforms)[number];
 
 /** The choices for the largest failure domain that may fail while the cluster keeps serving. */
 export const survivals = ['zone', 'machine', 'nothing'] as const;
-export type Survival = (typeof survivals)[number];
+export type SurvivalWish = (typeof survivals)[number];
 
 /** The parsed answers to the questions of `new`. */
 export interface StarterRequirements {
   readonly platform: Platform;
   readonly machines: CountOrNames;
   readonly zones: CountOrNames;
-  readonly survive: Survival;
+  readonly survive: SurvivalWish;
   /** The amount of data in a plan's notation, such as `500 GB`. */
   readonly data: string;
   /** What `data` measures. The default is keys and values before compression. */
@@ -26,7 +26,7 @@ export interface StarterRequirements {
  * have to survive the loss of a rack or of a geographic region.
  */
 export interface Purpose extends Pick<StarterRequirements, 'machines' | 'zones'> {
-  readonly survive: Survival | 'rack' | 'region';
+  readonly survive: SurvivalWish | 'rack' | 'region';
 }
 
 /** Machines or zones as the user gave them: as a number, or as a list of addresses or names. */

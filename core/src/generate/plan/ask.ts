@@ -19,9 +19,9 @@ import { estimateQuestions } from './estimates';
 import { hardwareQuestions } from './hardware';
 import { withMeasuredDay } from './measured-day';
 import {
-  type Answers,
   acceptWithEntries,
   type KeyQuestion,
+  type PlanAnswers,
   type PlannedCluster,
   type PlanQuestion,
   unknownAnswer,
@@ -38,7 +38,7 @@ const messages = {
 export interface AskOptions {
   /** The text of the plan. Empty if there is no plan. */
   readonly text: string;
-  readonly answers: Answers;
+  readonly answers: PlanAnswers;
   /**
    * Limits the questions to these keys, which are asked even if the files have their values. Open questions about
    * their subkeys are asked too.
@@ -50,7 +50,7 @@ export interface AskOptions {
 }
 
 /** Returns all questions, open or not. An answer may change which of the later questions are open. */
-export function allQuestions(planned: PlannedCluster, answers: Answers): PlanQuestion[] {
+export function allQuestions(planned: PlannedCluster, answers: PlanAnswers): PlanQuestion[] {
   const described = describeCluster(planned.cluster, planned.plan);
   return [
     ...workloadQuestions(planned, answers),

@@ -22,7 +22,7 @@ import { measurableNodes } from '../../model/sizing/measured/measured-on';
 import { choice } from '../new/question';
 import { type FieldDefinition, removals, scaledAmount, writtenAt } from './field';
 import { preciseSize } from './precise-size';
-import { type Answers, acceptWithEntries, acceptWithKey, type PlannedCluster } from './question';
+import { acceptWithEntries, acceptWithKey, type PlanAnswers, type PlannedCluster } from './question';
 import { dataQuestion } from './workload';
 
 export const shareKey = 'observed.storeUsed';
@@ -70,7 +70,7 @@ export function statesOnlyShare(plan: Plan | undefined): boolean {
  * Reads the plan's amount and the answers to its fields. A size on disk is the space that `replicas` take, as in the
  * lenses. A cluster without `replicas` is still being designed: its data starts in MySQL, and takes three on disk.
  */
-export function dataEntryOf(plan: Plan | undefined, answers: Answers, replicas?: number): DataEntry {
+export function dataEntryOf(plan: Plan | undefined, answers: PlanAnswers, replicas?: number): DataEntry {
   const isDesigned = replicas === undefined;
   const shown = (kind: SizeKind) => shownPerStatedByte(kind, replicas ?? 3);
   const statedKind = sizeKinds.find((kind) => writtenAt(plan, `workload.${kind}`) !== '');

@@ -15,7 +15,7 @@ import { typedEntry } from '../../input/formats/plan/typed';
 import type { Description } from '../../model/description/describe';
 import { usualRoundTripMs } from '../../model/facts/round-trips';
 import { widestLevelAmong } from '../../model/network/network';
-import { type Choice, choice } from '../new/question';
+import { choice, type QuestionChoice } from '../new/question';
 import { preciseSize } from './precise-size';
 import { preparedQuestion } from './prepared';
 import { acceptTyped, acceptWithEntries, optionalQuestion, type PlanQuestion } from './question';
@@ -53,7 +53,7 @@ const messages = {
 interface EstimateQuestion extends Partial<Pick<PlanQuestion, 'entries'>> {
   readonly id: string;
   readonly title: Template;
-  readonly choices?: readonly Choice[];
+  readonly choices?: readonly QuestionChoice[];
   /** An example of a typed answer. Without an example, only the choices are valid. */
   readonly example?: string;
   /** True if the question applies to the cluster and the files do not answer it yet. */

@@ -16,7 +16,7 @@ import { problemInEmptyPlan, withoutNewError } from './ask';
 import { dataEntryOf, dataTitles } from './data-fields';
 import { type AnswerField, type FieldDefinition, scaledAmount, toField, writtenAt } from './field';
 import { hardwareQuestions } from './hardware';
-import { type Answers, acceptWithEntries, type PlannedCluster } from './question';
+import { acceptWithEntries, type PlanAnswers, type PlannedCluster } from './question';
 
 const eventsPath = ['workload', 'events'];
 
@@ -64,7 +64,7 @@ export interface EventFormOptions {
   readonly plan: InputFile;
   /** The event's index in the plan, or `newItem`. */
   readonly index: number;
-  readonly answers: Answers;
+  readonly answers: PlanAnswers;
   readonly today: Day;
   readonly language: Language;
 }

@@ -12,7 +12,7 @@ import {
   sizeKeys,
   sizeKinds,
 } from '../../input/formats/plan/other-sizes';
-import { type PlanFile, readPlan } from '../../input/formats/plan/read';
+import { type ParsedPlan, readPlan } from '../../input/formats/plan/read';
 import { typedEntry } from '../../input/formats/plan/typed';
 import { removals } from './field';
 
@@ -124,7 +124,7 @@ function problemOf(...entries: readonly PlanEntry[]): Message | undefined {
 }
 
 /** Reads a plan that has nothing but these entries. */
-export function planOfEntries(entries: readonly PlanEntry[]): PlanFile {
+export function planOfEntries(entries: readonly PlanEntry[]): ParsedPlan {
   const text = withPlanEntries(
     planName,
     '',

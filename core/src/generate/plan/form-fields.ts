@@ -17,7 +17,13 @@ import { shareKey, statesOnlyShare } from './data-fields';
 import { type FieldDefinition, removals, textField, writtenAt } from './field';
 import { rebuildField, surviveField } from './goal-fields';
 import { hardwareFields } from './hardware';
-import { type Answers, acceptTyped, acceptWithEntries, type PlannedCluster, unknownAnswer } from './question';
+import {
+  acceptTyped,
+  acceptWithEntries,
+  type PlanAnswers,
+  type PlannedCluster,
+  unknownAnswer,
+} from './question';
 import { workloadFields } from './workload-fields';
 
 const messages = {
@@ -44,7 +50,7 @@ export function folded(field: FieldDefinition): FieldDefinition {
 }
 
 /** Returns the fields for the workload, the two goals, the machines and the period. */
-export function mainFields(planned: PlannedCluster, answers: Answers): FieldDefinition[] {
+export function mainFields(planned: PlannedCluster, answers: PlanAnswers): FieldDefinition[] {
   const { plan, cluster } = planned;
   const { locationLabels } = cluster.replication;
   const labels = locationLabels.value.filter((label) => !isMachineLevel(label));
@@ -76,7 +82,7 @@ function periodFields({ plan }: PlannedCluster): FieldDefinition[] {
  * Returns the last fields under *More*: the analytic queries, the measured memory, and the remaining questions. A question
  * is shown if it is still open, or if its answer is in the plan and so can be edited.
  */
-export function rareFields(planned: PlannedCluster, answers: Answers): FieldDefinition[] {
+export function rareFields(planned: PlannedCluster, answers: PlanAnswers): FieldDefinition[] {
   const { plan } = planned;
   const keysWithOtherFields =
     /^(?:workload\.(?:data|qps|growth)|hardware\.\w+\.(?:disk|memory|cpu)|prices\.node)$|\]\.tiflash/;
@@ -105,7 +111,7 @@ export function rareFields(planned: PlannedCluster, answers: Answers): FieldDefi
  * Returns the fields for one kind of analytic query: how often it runs and how many rows it scans. Returns none if
  * the plan describes its queries in more detail, because the fields could not show that.
  */
-function analyticsFields({ cluster, plan }: PlannedCluster, answers: Answers): FieldDefinition[] {
+function analyticsFields({ cluster, plan }: PlannedCluster, answers: PlanAnswers): FieldDefinition[] {
   const { analytics = [] } = plan?.workload ?? {};
   const isSimple = analytics.length < 2 && analytics.every(({ rows, perHour }) => rows && perHour);
   if (!isSimple || !cluster.instances.some(({ role }) => role === 'tiflash')) return [];

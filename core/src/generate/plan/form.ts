@@ -19,7 +19,7 @@ import { type AnswerField, type FieldDefinition, toField, writtenAt } from './fi
 import { folded, mainFields, rareFields } from './form-fields';
 import { withMeasuredDay } from './measured-day';
 import { priceFields } from './prices';
-import type { Answers, PlannedCluster } from './question';
+import type { PlanAnswers, PlannedCluster } from './question';
 import { tiflashFields } from './tiflash-data';
 import { dataQuestion } from './workload';
 
@@ -29,7 +29,7 @@ export interface FormOptions {
   /** The path of the plan, and the text that the answers are written into. */
   readonly plan: InputFile;
   /** The fields that the user has changed, by their ids. */
-  readonly answers: Answers;
+  readonly answers: PlanAnswers;
   /** The plan keys for which the form was opened. They may name an event, or the measure of data to start with. */
   readonly keys?: readonly string[] | undefined;
   /** The day on which a newly measured amount of data is true. */
@@ -60,7 +60,7 @@ export function answerForm(
     return answerEventForm(beforeAnswers, { plan, index, answers: typed, today, language });
   // `workload.data` stands for the field of the amount, in any measure.
   const dataKind = sizeKinds.find((kind) => kind !== 'data' && keys.includes(`workload.${kind}`));
-  const answers: Answers =
+  const answers: PlanAnswers =
     dataKind && beforeAnswers.plan?.workload.data === undefined ? { dataKind, ...typed } : typed;
   // Writes a field's answer into the plan's `text`, and returns the field to display.
   const applyAnswer = (field: FieldDefinition): AnswerField => {

@@ -6,7 +6,7 @@ import { keepsRepairRoom, type Plan, type RepairWay, rebuiltLevelOf } from '../.
 import { levelWord } from '../../model/results/names';
 import { choice } from '../new/question';
 import { type FieldDefinition, removals, writtenAt } from './field';
-import { type Answers, acceptTyped, acceptWithEntries } from './question';
+import { acceptTyped, acceptWithEntries, type PlanAnswers } from './question';
 
 const [surviveKey, rebuildKey] = ['objectives.survive', 'objectives.rebuild'];
 
@@ -41,7 +41,7 @@ export function outgrownRebuild(plan: Plan | undefined, survive: SurviveLevel | 
 export function surviveField(
   plan: Plan | undefined,
   levels: readonly string[],
-  answers: Answers = {},
+  answers: PlanAnswers = {},
 ): FieldDefinition {
   const { survive, rebuild } = plan?.objectives ?? {};
   const suggested = writtenAt(plan, survive && survive === rebuild ? rebuildKey : surviveKey);

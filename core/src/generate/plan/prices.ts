@@ -9,7 +9,7 @@ import { priceListOf } from '../../input/formats/plan/price-list';
 import { typedEntry } from '../../input/formats/plan/typed';
 import { choice } from '../new/question';
 import { type FieldDefinition, removals, writtenAt } from './field';
-import { type Answers, acceptWithEntries, type PlannedCluster } from './question';
+import { acceptWithEntries, type PlanAnswers, type PlannedCluster } from './question';
 
 const messages = {
   prices: tr('Prices'),
@@ -33,7 +33,7 @@ const listKey = 'prices.list';
 export function priceFields(
   before: PlannedCluster,
   after: PlannedCluster,
-  answers: Answers,
+  answers: PlanAnswers,
 ): FieldDefinition[] {
   const statedKeys = pairsOf(mapAt(before.plan?.root, 'prices')).map(({ key }) => `prices.${key.text}`);
   const listInPlan = priceListOf(before.plan);

@@ -5,12 +5,12 @@ import type { Result } from '../../base/result';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 import { typedEntry } from '../../input/formats/plan/typed';
 import type { PlannedCluster } from '../../workspace/plans';
-import { type Choice, choice, type QuestionDefinition } from '../new/question';
+import { choice, type QuestionChoice, type QuestionDefinition } from '../new/question';
 
 export type { PlannedCluster };
 
 /** The answers, keyed by question id. */
-export type Answers = Readonly<Record<string, string>>;
+export type PlanAnswers = Readonly<Record<string, string>>;
 
 /** A question that asks for the value of one plan key. Its `id` is that key. Also used when a new cluster is designed. */
 export interface KeyQuestion extends QuestionDefinition {
@@ -32,7 +32,7 @@ export interface PlanQuestion extends KeyQuestion {
 export const unknownAnswer = 'unknown';
 
 /** Returns the choice "I do not know". `consequence` tells the user what follows from choosing it. */
-export function unknownChoice(consequence?: Template): Choice {
+export function unknownChoice(consequence?: Template): QuestionChoice {
   return choice(unknownAnswer, tr('I do not know'), consequence);
 }
 
@@ -58,7 +58,7 @@ export function acceptTyped(key: string, answer: string, impliedUnit?: string): 
  */
 export function optionalQuestion(
   question: Pick<PlanQuestion, 'id' | 'title' | 'isOpen' | 'entries'> & {
-    readonly choices?: readonly Choice[];
+    readonly choices?: readonly QuestionChoice[];
   },
   example?: string,
 ): PlanQuestion {

@@ -1,7 +1,7 @@
 /** Builds the questions about the plan's tables: how many TiFlash replicas they have, and how large they are. */
 
 import { filled, tr } from '../../base/messages/message';
-import type { Table } from '../../input/formats/plan/plan';
+import type { PlannedTable } from '../../input/formats/plan/plan';
 import { typedEntry } from '../../input/formats/plan/typed';
 import type { Description } from '../../model/description/describe';
 import { hasTiFlashTables } from '../../model/sizing/subject';
@@ -54,7 +54,7 @@ function withIdsUnder(key: string, questions: readonly PlanQuestion[]): PlanQues
 
 /** Returns one question for each of the `fields` that a table lacks. */
 function missingFieldQuestions(
-  tables: readonly Table[],
+  tables: readonly PlannedTable[],
   fields: readonly (keyof typeof examples)[],
 ): PlanQuestion[] {
   const titles = { tiflash: messages.replicas, rows: messages.rows, row: messages.row };

@@ -9,13 +9,13 @@ import type { Result } from '../../base/result';
 import { parseQuantity } from '../../base/units/parse-quantity';
 import { printBytes } from '../../base/units/print';
 import { quantityText } from '../../input/formats/plan/edit';
-import type { Plan, Table } from '../../input/formats/plan/plan';
+import type { Plan, PlannedTable } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 import { isPlaceholder, placeholderTable } from '../../model/description/tables';
 import type { Subject } from '../../model/sizing/subject';
 import { refusedData } from '../new/answers';
 import { type FieldDefinition, removals } from './field';
-import { type Answers, acceptWithEntries, type PlannedCluster } from './question';
+import { acceptWithEntries, type PlanAnswers, type PlannedCluster } from './question';
 
 export const tiflashWords = {
   data: tr('Data in TiFlash'),
@@ -71,7 +71,7 @@ export function amountEntries({ plan, measured }: Subject, answer: string, repli
   );
 }
 
-const nameOf = ({ name }: Table, index: number) => name?.value ?? `#${index + 1}`;
+const nameOf = ({ name }: PlannedTable, index: number) => name?.value ?? `#${index + 1}`;
 
 /** Returns the names of the tables that have TiFlash replicas, as a field shows them. */
 export function copiedTables({ workload: { tables } }: Plan): string {
@@ -84,7 +84,7 @@ export function copiedTables({ workload: { tables } }: Plan): string {
  */
 export function replicasFor(
   answer: string,
-  tables: readonly Table[],
+  tables: readonly PlannedTable[],
   defaultReplicas: number,
 ): Result<number[]> {
   const names = tables.map(nameOf);
@@ -93,7 +93,7 @@ export function replicasFor(
   const nameList = names.slice(0, 5).join(', ') + (names.length > 5 ? ', …' : '');
   if (unknownName !== undefined)
     return { ok: false, problem: message(messages.noTable, { name: unknownName, names: nameList }) };
-  const isWanted = (table: Table, index: number) => wanted.includes(nameOf(table, index));
+  const isWanted = (table: PlannedTable, index: number) => wanted.includes(nameOf(table, index));
   const result = tables.map((table, index) =>
     isWanted(table, index) ? table.tiflash?.value || defaultReplicas : 0,
   );
@@ -101,7 +101,7 @@ export function replicasFor(
 }
 
 /** Returns the TiFlash fields of the sizing form. A cluster without TiFlash has none. */
-export function tiflashFields({ cluster, plan }: PlannedCluster, answers: Answers): FieldDefinition[] {
+export function tiflashFields({ cluster, plan }: PlannedCluster, answers: PlanAnswers): FieldDefinition[] {
   const stores = cluster.instances.filter((one) => one.role === 'tiflash' && one.tiflashMode !== 'compute');
   if (stores.length === 0) return [];
   const defaultReplicas = Math.min(tiflashReplicas, stores.length);
@@ -125,12 +125,12 @@ export function tiflashFields({ cluster, plan }: PlannedCluster, answers: Answer
 }
 
 /** Returns true if the plan has tables of its own, and not only the placeholder for an amount. */
-export function listsTables(tables: readonly Table[]): boolean {
+export function listsTables(tables: readonly PlannedTable[]): boolean {
   return tables.length > 1 || !tables.every(isPlaceholder);
 }
 
 /** Returns the entries with which exactly the named tables have TiFlash replicas. */
-export function tableEntries(answer: string, tables: readonly Table[], defaultReplicas: number) {
+export function tableEntries(answer: string, tables: readonly PlannedTable[], defaultReplicas: number) {
   const replicaCounts = replicasFor(answer, tables, defaultReplicas);
   if (!replicaCounts.ok) return replicaCounts;
   return acceptWithEntries(

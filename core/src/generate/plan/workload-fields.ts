@@ -9,7 +9,7 @@ import type { Plan } from '../../input/formats/plan/plan';
 import { typedEntry } from '../../input/formats/plan/typed';
 import { type DataEntry, dataEntryOf, dataFields } from './data-fields';
 import { type FieldDefinition, removals, scaledAmount, textField, writtenAt } from './field';
-import { type Answers, acceptTyped, acceptWithEntries } from './question';
+import { acceptTyped, acceptWithEntries, type PlanAnswers } from './question';
 import { qpsQuestion } from './workload';
 
 const messages = {
@@ -29,7 +29,7 @@ const hints = {
 /** Returns the fields for the data, the QPS and their growth. `dataEntryOf` explains `replicas`. */
 export function workloadFields(
   plan: Plan | undefined,
-  answers: Answers,
+  answers: PlanAnswers,
   replicas?: number,
 ): FieldDefinition[] {
   const data = dataEntryOf(plan, answers, replicas);
@@ -47,7 +47,7 @@ export function workloadFields(
 }
 
 /** Returns a field for a growth. It has no example, because a grey figure would be taken for a default. */
-function growthField(key: 'growth' | 'qpsGrowth', stated: string, answers: Answers): FieldDefinition {
+function growthField(key: 'growth' | 'qpsGrowth', stated: string, answers: PlanAnswers): FieldDefinition {
   const id = `workload.${key}`;
   const suggested = stated.replace(/(?<=%)\s*\/\s*year$/, '');
   return {
@@ -65,7 +65,7 @@ function growthField(key: 'growth' | 'qpsGrowth', stated: string, answers: Answe
  * Returns the field for the growth of the data. An amount such as `20 GB/day` is of the same kind of size as the data.
  * On disk, it is written as `growthOnDisk`. Any other is written as `growth`, in logical bytes.
  */
-function dataGrowthField(plan: Plan | undefined, answers: Answers, data: DataEntry): FieldDefinition {
+function dataGrowthField(plan: Plan | undefined, answers: PlanAnswers, data: DataEntry): FieldDefinition {
   const { initial, chosen, isNew, shown } = data;
   const isStatedOnDisk = plan?.workload.growth?.isOnDisk === true;
   const stated = writtenAt(plan, isStatedOnDisk ? 'workload.growthOnDisk' : 'workload.growth');

@@ -8,9 +8,9 @@ import { readData, readPlatform } from '../new/answers';
 import { choice } from '../new/question';
 import { questions } from '../new/questions';
 import {
-  type Answers,
   acceptTyped,
   type KeyQuestion,
+  type PlanAnswers,
   type PlannedCluster,
   type PlanQuestion,
   unknownAnswer,
@@ -68,7 +68,7 @@ export const growthQuestion: KeyQuestion = {
  * question on growth is skipped if the amount of data stays unknown. It is optional if the write rate
  * (`observed.ingest`) was measured.
  */
-export function workloadQuestions({ cluster, plan }: PlannedCluster, answers: Answers): PlanQuestion[] {
+export function workloadQuestions({ cluster, plan }: PlannedCluster, answers: PlanAnswers): PlanQuestion[] {
   const { workload, observed } = plan ?? {};
   const filesGiveData =
     (workload?.data ?? workload?.tables[0] ?? observed?.storeUsed ?? cluster.running) !== undefined;

@@ -16,8 +16,8 @@ import type { PlanEntry } from '../../input/formats/plan/entries';
 import { domainsOf } from '../../model/sizing/domains';
 import { choice } from '../new/question';
 import {
-  type Answers,
   acceptWithEntries,
+  type PlanAnswers,
   type PlannedCluster,
   type PlanQuestion,
   unknownAnswer,
@@ -51,7 +51,7 @@ export function zoneLevel(cluster: Cluster): string | undefined {
  * question asks how to locate all machines. A further question follows for each machine that the first answer leaves
  * without a location.
  */
-export function zoneQuestions({ cluster }: PlannedCluster, answers: Answers): PlanQuestion[] {
+export function zoneQuestions({ cluster }: PlannedCluster, answers: PlanAnswers): PlanQuestion[] {
   if (cluster.kubernetes !== undefined) return sitesQuestions(cluster);
   const widest = zoneLevel(cluster);
   if (widest === undefined) return [];
@@ -70,7 +70,12 @@ export function zoneQuestions({ cluster }: PlannedCluster, answers: Answers): Pl
  * Returns the questions on one level: first how to locate the machines, and then a question for each machine. Empty
  * if all machines are located, or if fewer than two zones are known.
  */
-function hostQuestions(cluster: Cluster, level: string, answers: Answers, isWidest: boolean): PlanQuestion[] {
+function hostQuestions(
+  cluster: Cluster,
+  level: string,
+  answers: PlanAnswers,
+  isWidest: boolean,
+): PlanQuestion[] {
   const zones = [
     ...new Set([...instanceLocations(cluster).values()].flatMap((location) => location.value(level) ?? [])),
   ];

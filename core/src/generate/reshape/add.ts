@@ -9,7 +9,7 @@ import type { Component } from '../../model/results/resource';
 import { componentNames, componentOf, instancesOf } from '../../model/sizing/components';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { kubernetesSize } from '../what-if/sizes';
-import { type Location, nodesIn, readPlace } from './locations';
+import { type EditLocation, nodesIn, readPlace } from './locations';
 import { adding, chosenMachines, podZoneRefusal } from './machines';
 import { changed, descriptionOf } from './steps';
 import { alreadyOnS3 } from './tiflash-s3';
@@ -35,7 +35,7 @@ export function add(
   if (isFirst && component.startsWith('tiflash-')) return refused(messages.needsBucket, { name });
   if (isFirst && component === 'tiflash' && cluster.instances.some(({ role }) => role === 'tiflash'))
     return refused(alreadyOnS3);
-  const place: Result<Location> =
+  const place: Result<EditLocation> =
     placeText === undefined ? { ok: true, result: {} } : readPlace(descriptionOf(proposal), placeText);
   if (cluster.kubernetes === undefined)
     return place.ok ? adding(chosenMachines(proposal, count, component, place.result))(proposal) : place;

@@ -27,7 +27,7 @@ import { contradictsRules, hasOwnRules, leaderPlacesOf, placingLeaders } from '.
 import { withHostLevel } from './levels';
 import { isIn, nodesIn, placeLevelsOf } from './locations';
 import { settingReplicas } from './replicas';
-import { changed, descriptionOf, inTurn, type Step } from './steps';
+import { changed, descriptionOf, type EditStep, inTurn } from './steps';
 
 const messages = {
   noFarCity: tr('Only two cities have a far site. Write `layout two-cities far={far}`, or leave out far=.'),
@@ -80,7 +80,7 @@ export function layout(proposal: Proposal, edit: LayoutEdit): Result<Proposal> {
 }
 
 /** Returns the step that chooses and fills the sites, and tells PD where the copies and the leaders go. */
-function rearranging(named: NamedLayout, farName: string | undefined): Step {
+function rearranging(named: NamedLayout, farName: string | undefined): EditStep {
   return (proposal) => {
     const described = descriptionOf(proposal);
     const levels = siteLevelsOf(described, named);
@@ -135,7 +135,7 @@ function namingLostSite(
     : proposal;
 }
 
-function settingIsolation(level: string): Step {
+function settingIsolation(level: string): EditStep {
   return (proposal) => {
     const { cluster } = proposal;
     const isSet = level === cluster.replication.isolationLevel.value;
@@ -144,7 +144,7 @@ function settingIsolation(level: string): Step {
 }
 
 /** Adds the nodes that `size` orders, for the load that today's measurements show. */
-export const withOrderedNodes: Step = (start) => {
+export const withOrderedNodes: EditStep = (start) => {
   let proposal = start;
   let addsDisks = false;
   for (let round = 0; round < maxOrders; round++) {

@@ -6,7 +6,7 @@ import { type Result, refused } from '../../base/result';
 import { changeBetween } from '../../base/text/edit/checked-edits';
 import { fittingIsolation } from '../../edits/lower-isolation';
 import { setReplication } from '../../edits/set-replication';
-import type { Rule } from '../../engines/placement/model/rule';
+import type { PdRule } from '../../engines/placement/model/rule';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import { isForTiflash } from '../../model/description/classes';
 import { describeCluster } from '../../model/description/describe';
@@ -19,7 +19,7 @@ import { type OpenedCluster, type Proposal, textIn, withChanges } from '../../wo
 import { leaderRuleIds, leaderRulesText, leaderScriptText } from '../new/leader-files';
 import type { LeaderPlaces, RuledCluster } from '../new/leader-placement';
 import { locationOf, nodesIn, storesOf } from './locations';
-import { changed, descriptionOf, inTurn, type Step } from './steps';
+import { changed, descriptionOf, type EditStep, inTurn } from './steps';
 
 const messages = {
   ownRules: tr(
@@ -40,11 +40,11 @@ const messages = {
 
 const rulesPathOf = ({ cluster }: OpenedCluster) => resolvePath(cluster.path, leaderFileNames.rules);
 
-const isGenerated = ({ groupId, id }: Rule) =>
+const isGenerated = ({ groupId, id }: PdRule) =>
   groupId === 'pd' && Object.values(leaderRuleIds).some((one) => one === id);
 
 /** Returns the rules of `leaders.json`, or undefined if there is no such file or it has other rules too. */
-function generatedRulesOf(opened: OpenedCluster): readonly Rule[] | undefined {
+function generatedRulesOf(opened: OpenedCluster): readonly PdRule[] | undefined {
   const file = opened.cluster.placement?.ruleFiles.find(({ path }) => path === rulesPathOf(opened));
   const rules = file?.rules.map(({ rule }) => rule);
   return rules?.every(isGenerated) ? rules : undefined;
@@ -67,7 +67,7 @@ export function hasOwnRules(proposal: Proposal): boolean {
       isDump || (isExplained && path === rulesPathOf(opened)) ? [] : rules.map(({ rule }) => rule),
     );
     const inForce = describeCluster(opened.cluster, opened.plan).classes[0]?.rules ?? [];
-    const isPlain = (rule: Rule) =>
+    const isPlain = (rule: PdRule) =>
       isForTiflash(rule) ||
       rule.role === 'learner' ||
       (isGenerated(rule) &&
@@ -95,7 +95,7 @@ export function ruledClusterOf(proposal: Proposal): RuledCluster {
 }
 
 /** Brings `leaders.json` in line with the replicas, the levels and the stores, if the cluster has that file. */
-export const withRenewedRules: Step = (proposal) => {
+export const withRenewedRules: EditStep = (proposal) => {
   if (generatedRulesOf(proposal) === undefined) return changed(proposal, {});
   const places = leaderPlacesOf(proposal);
   const after = withRulesText(proposal, places);
@@ -113,7 +113,7 @@ export function leaderScriptOf(opened: OpenedCluster, language: Language): strin
 }
 
 /** Returns the step that writes `leaders.sh` for new rules. A script beside the rules of `start` is not read, so it stays. */
-export function renewingScript(start: Proposal, language: Language): Step {
+export function renewingScript(start: Proposal, language: Language): EditStep {
   return (proposal) => {
     const path = resolvePath(proposal.cluster.path, leaderFileNames.script);
     const before = textIn(proposal.files, path);
@@ -126,7 +126,7 @@ export function renewingScript(start: Proposal, language: Language): Step {
 }
 
 /** Returns the step that lets the rules follow a move, if it has emptied a place that they name in `before`. */
-export function followingMove(before: Proposal): Step {
+export function followingMove(before: Proposal): EditStep {
   return (proposal) => {
     if (generatedRulesOf(proposal) === undefined) return changed(proposal, {});
     const oldIds = new Set(descriptionOf(before).nodes.map(({ id }) => id));
@@ -157,7 +157,7 @@ function withRulesText(proposal: Proposal, places: LeaderPlaces): Result<Proposa
 }
 
 /** Switches placement rules on in a version that has them off by default. */
-const withRulesEnabled: Step = (proposal) => {
+const withRulesEnabled: EditStep = (proposal) => {
   const { cluster } = proposal;
   const version = cluster.version.value;
   if (!atLeast(version, 'v4.0.0')) return refused(messages.tooOld, { version });
@@ -170,7 +170,7 @@ const withRulesEnabled: Step = (proposal) => {
 };
 
 /** Returns the step that writes the rules for these places. */
-export function placingLeaders(places: LeaderPlaces): Step {
+export function placingLeaders(places: LeaderPlaces): EditStep {
   return (proposal) => {
     const isNew = generatedRulesOf(proposal) === undefined;
     if (isNew && (places.leader ?? places.far) === undefined) return changed(proposal, {});

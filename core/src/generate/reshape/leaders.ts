@@ -4,7 +4,7 @@ import { refusedWithNearest } from '../../base/findings/suggestion';
 import { type Message, message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { stringText } from '../../base/text/edit/render';
-import type { Rule } from '../../engines/placement/model/rule';
+import type { PdRule } from '../../engines/placement/model/rule';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import { endNames } from '../../model/network/link-names';
 import { isNamed } from '../../model/network/sites';
@@ -21,7 +21,7 @@ import {
   ruledClusterOf,
 } from './leader-rules';
 import { finestLabelOf, isIn, locationOf, nodesIn, readPlace, storesOf } from './locations';
-import { changed, descriptionOf, inTurn, type Step, withNotes } from './steps';
+import { changed, descriptionOf, type EditStep, inTurn, withNotes } from './steps';
 
 const messages = {
   noStores: tr('{place} has no TiKV, so it cannot have the leaders.'),
@@ -48,7 +48,7 @@ export function leaders(proposal: Proposal, placeText: string): Result<Proposal>
 }
 
 /** Returns the rules that the edit would write, or undefined if it refuses the place. It edits no file. */
-export function rulesOfLeadersEdit(proposal: Proposal, placeText: string): readonly Rule[] | undefined {
+export function rulesOfLeadersEdit(proposal: Proposal, placeText: string): readonly PdRule[] | undefined {
   const read = readLeaderPlaces(proposal, placeText);
   return read.ok ? leaderRulesOf(ruledClusterOf(proposal), read.result.places) : undefined;
 }
@@ -89,7 +89,7 @@ function readLeaderPlaces(
  * Returns the step that places the application. Without `workload.zone`, the waits are those of the TiDB beside the
  * leaders. The load follows only that key, so the step writes it if there are queries to carry.
  */
-function followingLeaders(before: Proposal, { value: place }: StoreLabel): Step {
+function followingLeaders(before: Proposal, { value: place }: StoreLabel): EditStep {
   const zone = before.plan?.workload.zone?.value;
   const isFromEarlierEdit =
     before.today.plan?.workload.zone === undefined && zone === leaderPlacesOf(before).leader?.value;
@@ -109,7 +109,7 @@ function followingLeaders(before: Proposal, { value: place }: StoreLabel): Step 
 }
 
 /** Removes the comment that names PD's leader, because the new priorities elect another. */
-const withoutPdLeader: Step = (proposal) => {
+const withoutPdLeader: EditStep = (proposal) => {
   const file = proposal.workspace.files.find(({ path }) => path === proposal.cluster.path)?.parsed;
   const hasComment = file?.directives.some(({ name }) => name === 'pd-leader');
   return changed(

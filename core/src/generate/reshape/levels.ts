@@ -20,7 +20,7 @@ import { machineOf } from '../../model/sizing/components';
 import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { machinesOf, placeLevelsOf } from './locations';
-import { changed, descriptionOf, inTurn, type Step, unusualStyle, withNotes } from './steps';
+import { changed, descriptionOf, type EditStep, inTurn, unusualStyle, withNotes } from './steps';
 
 const relabelled = tr(
   'The stores of {address} now have the same value for {levels}, so that PD knows that they share a machine.',
@@ -33,7 +33,7 @@ const relabelled = tr(
 export function addingLevel(
   level: string,
   valueFor: (machine: readonly [Node, ...Node[]]) => string | undefined,
-): Step {
+): EditStep {
   return (proposal) => {
     const { cluster } = proposal;
     const instancesByMachine = groupBy(cluster.instances, machineOf);
@@ -69,7 +69,7 @@ export function labelling(
   level: string,
   valueFor: (address: string) => string | undefined,
   home: 'stores' | 'plan' = 'stores',
-): Step {
+): EditStep {
   return (proposal) => {
     const isLevel = ({ key }: { readonly key: string }) => key.toLowerCase() === level.toLowerCase();
     const editLists: (readonly Edit[])[] = [];
@@ -102,7 +102,7 @@ function setOwn({ node }: Instance, key: string, value: string): readonly Edit[]
  * Returns `step` for a trial whose stores imitate several machines by their labels. Such labels would mislead PD once
  * there are more machines, so all stores then get the labels of the first.
  */
-export function endingImitation(step: Step): Step {
+export function endingImitation(step: EditStep): EditStep {
   return (proposal) => {
     const machinesIn = ({ cluster }: Proposal) => [...groupBy(cluster.instances.filter(isStore), machineOf)];
     const [[address, stores] = ['', []], ...others] = machinesIn(proposal);
@@ -123,7 +123,7 @@ export function endingImitation(step: Step): Step {
 }
 
 /** Adds the level `host`, unless a level already tells the machines apart. */
-export const withHostLevel: Step = (proposal) => {
+export const withHostLevel: EditStep = (proposal) => {
   const described = descriptionOf(proposal);
   if (placeLevelsOf(described).length < described.levels.length) return changed(proposal, {});
   return addingLevel('host', ([{ machineName }]) => hostLabelOf(machineName))(proposal);

@@ -18,7 +18,7 @@ import type { Description } from '../../model/description/describe';
 import { atLikelyLocation, domainOf, type Node } from '../../model/description/nodes';
 import { isValidLabelValue, refuseName } from '../plan/zones';
 
-export type Location = Readonly<Record<string, string>>;
+export type EditLocation = Readonly<Record<string, string>>;
 
 const messages = {
   noLevels: tr(
@@ -65,7 +65,7 @@ export function machinesOf(nodes: readonly Node[]): [Node, ...Node[]][] {
 }
 
 /** Returns where a node is. As in the drawing, a machine without a zone is with the stores of its subnet. */
-export function locationOf(node: Node, levels: readonly string[]): Location {
+export function locationOf(node: Node, levels: readonly string[]): EditLocation {
   return Object.fromEntries(
     levels.flatMap((level) => {
       const value = domainOf(atLikelyLocation(node), level);
@@ -75,17 +75,17 @@ export function locationOf(node: Node, levels: readonly string[]): Location {
 }
 
 /** Returns true if a location has all labels of `place`. As in PD, the case of a value is ignored. */
-export function isIn(location: Location, place: Location): boolean {
+export function isIn(location: EditLocation, place: EditLocation): boolean {
   return Object.entries(place).every(([key, value]) => location[key]?.toLowerCase() === value.toLowerCase());
 }
 
 /** Returns the nodes that are in a place. */
-export function nodesIn({ nodes }: Pick<Description, 'nodes'>, place: Location): Node[] {
+export function nodesIn({ nodes }: Pick<Description, 'nodes'>, place: EditLocation): Node[] {
   return nodes.filter((node) => isIn(locationOf(node, Object.keys(place)), place));
 }
 
 /** Reads a place such as `zone=z1`, `region=west/zone=z4`, or a zone's bare name. Its keys are spelled as in the cluster. */
-export function readPlace(described: Description, text: string): Result<Location> {
+export function readPlace(described: Description, text: string): Result<EditLocation> {
   const levels = placeLevelsOf(described);
   const zoneLevel = zoneLevelOf(described);
   if (zoneLevel === undefined) return refused(messages.noLevels);
@@ -101,7 +101,7 @@ export function readPlace(described: Description, text: string): Result<Location
 }
 
 /** Returns the finest label of a place. */
-export function finestLabelOf(place: Location, levels: readonly string[]): StoreLabel {
+export function finestLabelOf(place: EditLocation, levels: readonly string[]): StoreLabel {
   const key = levels.findLast((level) => level in place) ?? '';
   return { key, value: place[key] ?? '' };
 }
@@ -133,9 +133,9 @@ export function newDomainName(
  * Returns the locations of TiKV's machines in a place. A place without stores is laid out like the largest one of its
  * level: it is in the same region unless it names another, and has as many racks.
  */
-function locationsIn(described: Description, place: Location): Location[] {
+function locationsIn(described: Description, place: EditLocation): EditLocation[] {
   const levels = placeLevelsOf(described);
-  const distinct = (locations: readonly Location[]) =>
+  const distinct = (locations: readonly EditLocation[]) =>
     [...groupBy(locations, (one) => JSON.stringify(one)).values()].map(([one]) => one);
   const ofStores = storesOf(described).map((store) => locationOf(store, levels));
   const complete = ofStores.filter((location) => levels.every((level) => level in location));
@@ -154,7 +154,7 @@ function locationsIn(described: Description, place: Location): Location[] {
     ).values(),
   ].sort((a, b) => b.length - a.length);
   return distinct(
-    largest.map((like: Location) => {
+    largest.map((like: EditLocation) => {
       const within = finer.map((level) => [
         level,
         isWithinZone(level)
@@ -173,10 +173,10 @@ function locationsIn(described: Description, place: Location): Location[] {
 export function locationPicker(
   described: Description,
   peers: readonly Node[],
-): (place: Location) => Location {
+): (place: EditLocation) => EditLocation {
   const levels = placeLevelsOf(described);
   const zoneIndex = Math.max(0, levels.indexOf(zoneLevelOf(described) ?? ''));
-  const pathsOf = (location: Location) =>
+  const pathsOf = (location: EditLocation) =>
     levels.map((_, depth) =>
       levels
         .slice(0, depth + 1)
@@ -184,11 +184,11 @@ export function locationPicker(
         .join('/'),
     );
   const counts = new Map<string, number>();
-  const count = (location: Location) => {
+  const count = (location: EditLocation) => {
     for (const path of pathsOf(location)) counts.set(path, (counts.get(path) ?? 0) + 1);
   };
   for (const [node] of machinesOf(peers)) count(locationOf(node, levels));
-  const candidates = new Map<string, readonly { location: Location; paths: string[] }[]>();
+  const candidates = new Map<string, readonly { location: EditLocation; paths: string[] }[]>();
   return (place) => {
     const key = JSON.stringify(place);
     const choices =

@@ -2,7 +2,7 @@
 
 import { growingSteps } from '../../answers/size/choice/resizing';
 import { machineMaker, type NewMachine } from '../../answers/size/new-machines';
-import type { Site } from '../../answers/size/sites';
+import type { NodeSet } from '../../answers/size/sites';
 import { cached, groupBy } from '../../base/collections/maps';
 import { tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
@@ -16,8 +16,8 @@ import type { Component } from '../../model/results/resource';
 import { componentNames, componentOf, instancesOf, machineOf } from '../../model/sizing/components';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { removeNodes, withLocations } from '../what-if/nodes';
-import { isIn, type Location, locationPicker, nodesIn } from './locations';
-import { changed, descriptionOf, type Step, unusualStyle } from './steps';
+import { type EditLocation, isIn, locationPicker, nodesIn } from './locations';
+import { changed, descriptionOf, type EditStep, unusualStyle } from './steps';
 
 const lastNode = tr('A cluster needs at least one {name}. Add another one first.');
 
@@ -33,14 +33,14 @@ export const podZoneRefusal: Result<never> = refused(
 /** A machine to add in a place. It copies the processes `like`, or else a present machine of its component. */
 export interface WantedMachine {
   readonly component: Component;
-  readonly place: Location;
+  readonly place: EditLocation;
   /** True if `place` is all that is known of the location, so that no zone or rack is chosen. */
   readonly isPlaced?: boolean;
   readonly like?: readonly Instance[];
 }
 
 /** Returns the step that adds machines. They get stand-ins. */
-export function adding(wanted: readonly WantedMachine[]): Step {
+export function adding(wanted: readonly WantedMachine[]): EditStep {
   return (proposal) => {
     const described = descriptionOf(proposal);
     const newMachine = machineMaker(described, proposal);
@@ -68,12 +68,12 @@ export function chosenMachines(
   proposal: Proposal,
   count: number,
   component: Component,
-  place: Location = {},
+  place: EditLocation = {},
 ): WantedMachine[] {
   if (count <= 0) return [];
   const described = descriptionOf(proposal);
   const ids = new Set(nodesIn(described, place).map(({ id }) => id));
-  const isInPlace = ({ groups }: Site) =>
+  const isInPlace = ({ groups }: NodeSet) =>
     Object.keys(place).length === 0 || groups.some(({ machines }) => ids.has(machines[0]?.[0]?.id ?? ''));
   const counts = growingSteps(described, component, count, isInPlace).at(-1)?.counts ?? [];
   const spelled = (key: string) => described.levels.find((level) => level.toLowerCase() === key) ?? key;
@@ -93,7 +93,7 @@ export function chosenMachines(
 }
 
 /** Returns `count` machines of a component that are wanted in a place. */
-export function times(count: number, component: Component, place: Location = {}): WantedMachine[] {
+export function times(count: number, component: Component, place: EditLocation = {}): WantedMachine[] {
   return Array.from({ length: Math.max(0, count) }, () => ({ component, place }));
 }
 
@@ -104,7 +104,7 @@ export function times(count: number, component: Component, place: Location = {})
 function typicalProcesses(
   proposal: Proposal,
   component: Component,
-  location: Location,
+  location: EditLocation,
   among?: ReadonlySet<string>,
 ): readonly (Instance | undefined)[] {
   const near = new Set(nodesIn(descriptionOf(proposal), location).map(({ id }) => id));
@@ -118,7 +118,11 @@ function typicalProcesses(
 }
 
 /** Returns machines in a place that are copies of those of `nodes`. Each copy runs only those nodes. */
-export function copiesOf({ cluster }: Proposal, nodes: readonly Node[], place: Location): WantedMachine[] {
+export function copiesOf(
+  { cluster }: Proposal,
+  nodes: readonly Node[],
+  place: EditLocation,
+): WantedMachine[] {
   const ids = new Set(nodes.map(({ id }) => id));
   const machines = groupBy(
     cluster.instances.filter(({ id }) => ids.has(id)),
@@ -132,7 +136,7 @@ export function copiesOf({ cluster }: Proposal, nodes: readonly Node[], place: L
 }
 
 /** Returns the step that removes nodes. It refuses to remove the last TiKV, PD or TiDB. */
-export function removing(nodes: readonly Node[]): Step {
+export function removing(nodes: readonly Node[]): EditStep {
   return (proposal) => {
     const ids = new Set(nodes.map(({ id }) => id));
     if (ids.size === 0) return changed(proposal, {});

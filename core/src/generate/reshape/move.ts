@@ -7,7 +7,7 @@ import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { followingMove } from './leader-rules';
-import { type Location, locationOf, machinesOf, nodesIn, placeLevelsOf, readPlace } from './locations';
+import { type EditLocation, locationOf, machinesOf, nodesIn, placeLevelsOf, readPlace } from './locations';
 import { adding, copiesOf, nodesOfDomain, removing } from './machines';
 import { descriptionOf, inTurn } from './steps';
 
@@ -33,7 +33,7 @@ export function move(proposal: Proposal, domain: string, placeText: string): Res
 }
 
 /** Returns where a node goes. A rack without a zone is in the node's own zone, unless just one zone has that rack. */
-function destinationOf(described: Description, node: Node, place: Location): Location {
+function destinationOf(described: Description, node: Node, place: EditLocation): EditLocation {
   const levels = placeLevelsOf(described);
   const coarser = levels.slice(
     0,

@@ -20,8 +20,8 @@ import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { readThreadsKey, readThreadsOf } from '../new/tiup-file';
 import {
+  type AdjustableResource,
   eachScaled,
-  type HardwareResource,
   limitOf,
   scaledLimit,
   scaledNotes,
@@ -31,12 +31,12 @@ import {
 } from '../what-if/limits';
 import { diskYaml, plannedSize } from '../what-if/planned-sizes';
 import { sizeYaml } from '../what-if/sizes';
-import { changed, inTurn, type Step } from './steps';
+import { changed, type EditStep, inTurn } from './steps';
 
 export const hardwareKeys = ['cpu', 'memory', 'disk'] as const;
 
 /** The cores, and the bytes of the memory and of each data disk. What is left out stays as on the old machine. */
-export type NewHardware = Readonly<Partial<Record<HardwareResource, number>>>;
+export type NewHardware = Readonly<Partial<Record<AdjustableResource, number>>>;
 
 const messages = {
   figure: tr('“{text}” is not a valid hardware size. Write one value, as in `{example}`.'),
@@ -55,8 +55,8 @@ const figures = {
 } as const;
 
 /** Reads the typed figures of a machine. */
-export function readHardware(texts: Partial<Record<HardwareResource, string>>): Result<NewHardware> {
-  const hardware: Partial<Record<HardwareResource, number>> = {};
+export function readHardware(texts: Partial<Record<AdjustableResource, string>>): Result<NewHardware> {
+  const hardware: Partial<Record<AdjustableResource, number>> = {};
   for (const key of hardwareKeys) {
     const [text, { example, least, most }] = [texts[key], figures[key]];
     if (text === undefined) continue;
@@ -74,7 +74,7 @@ export function readHardware(texts: Partial<Record<HardwareResource, string>>): 
 }
 
 /** Returns a figure as the plan spells it. */
-export function hardwareText(resource: HardwareResource, amount: number): string {
+export function hardwareText(resource: AdjustableResource, amount: number): string {
   return resource === 'cpu' ? String(amount) : sizeYaml(amount);
 }
 
@@ -84,12 +84,12 @@ type Machine = readonly [Instance, ...Instance[]];
  * Returns the step that gives the machines of the new instances other hardware. The instances that they copy must still
  * be in the file, so that the settings go into each new `config`: a scale-out ignores `server_configs`.
  */
-export function equipping(isNew: (instance: Instance) => boolean, hardware: NewHardware): Step {
+export function equipping(isNew: (instance: Instance) => boolean, hardware: NewHardware): EditStep {
   const machinesIn = ({ cluster }: Proposal) => [
     ...groupBy(cluster.instances.filter(isNew), machineOf).values(),
   ];
   const changing =
-    (resource: HardwareResource, amount: number): Step =>
+    (resource: AdjustableResource, amount: number): EditStep =>
     (start) => {
       const factors = new Map(
         machinesIn(start).map((machine) => [
@@ -133,7 +133,7 @@ export function equipping(isNew: (instance: Instance) => boolean, hardware: NewH
 }
 
 /** Returns the cores or the bytes that the plan gives the machine of an instance. */
-export function plannedAmount(instance: Instance, resource: HardwareResource): number | undefined {
+export function plannedAmount(instance: Instance, resource: AdjustableResource): number | undefined {
   return resource === 'cpu' ? instance.resources.machineCores?.value : plannedSize(instance, resource);
 }
 
@@ -141,7 +141,7 @@ export function plannedAmount(instance: Instance, resource: HardwareResource): n
  * Returns the ratio of the new hardware to the old. If the old is unknown, the ratio gives the stores TiKV's default
  * share of the machine, or half of it beside TiDB or TiFlash.
  */
-function factorOf(cluster: Cluster, machine: Machine, resource: HardwareResource, amount: number): number {
+function factorOf(cluster: Cluster, machine: Machine, resource: AdjustableResource, amount: number): number {
   const old = plannedAmount(machine.find(isStore) ?? machine[0], resource);
   if (old !== undefined) return amount / old;
   const defaults = {
@@ -154,7 +154,7 @@ function factorOf(cluster: Cluster, machine: Machine, resource: HardwareResource
   return stated === 0 ? 1 : (whole * storesShare(machine, resource)) / stated;
 }
 
-function storesShare(machine: Machine, resource: HardwareResource): number {
+function storesShare(machine: Machine, resource: AdjustableResource): number {
   const isShared = machine.some(({ role }) => role === 'tiflash' || (role === 'tidb' && resource !== 'disk'));
   return isShared ? 0.5 : 1;
 }
@@ -173,7 +173,7 @@ function dividedCaches(cluster: Cluster, machine: Machine, memoryBytes: number):
 export function planEntry(
   { plan }: Proposal,
   machine: Machine,
-  resource: HardwareResource,
+  resource: AdjustableResource,
   amount: number,
 ): PlanEntry {
   const [address, yaml] = [machineOf(machine[0]), hardwareText(resource, amount)];

@@ -14,7 +14,7 @@ import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { isValidLabelValue, refuseName } from '../plan/zones';
 import { addingLevel, labelling, withHostLevel } from './levels';
-import { isIn, type Location, locationOf, machinesOf, storesOf } from './locations';
+import { type EditLocation, isIn, locationOf, machinesOf, storesOf } from './locations';
 import { nodesNamed } from './named-machines';
 import { machinesAndPlaces } from './operands';
 import { descriptionOf, inTurn, withNotes } from './steps';
@@ -119,7 +119,7 @@ function readValues(
 
 /** Returns the location of each machine by its address. Racks are dealt out within each zone. */
 function dealtLocations(nodes: readonly Node[], values: ReadonlyMap<string, readonly string[]>) {
-  const locations = new Map<string, Location>();
+  const locations = new Map<string, EditLocation>();
   for (const [level, names] of values) {
     const zoneOf = ({ machineName }: Node) =>
       isWithinZone(level) && JSON.stringify(locations.get(machineName));
@@ -154,7 +154,11 @@ export function dealtOut(nodes: readonly Node[], count: number): Map<string, num
 }
 
 /** Returns the coarser labels on which all other machines of a zone agree, such as its region. */
-function enclosingPlaces(levels: readonly string[], others: readonly Node[], location: Location): Location {
+function enclosingPlaces(
+  levels: readonly string[],
+  others: readonly Node[],
+  location: EditLocation,
+): EditLocation {
   // Several zones may have racks of the same name, so a rack tells nothing.
   const zoneLevel = levels.findLast((level) => level in location && !isWithinZone(level));
   if (zoneLevel === undefined) return {};
@@ -167,7 +171,7 @@ function enclosingPlaces(levels: readonly string[], others: readonly Node[], loc
   );
 }
 
-function notesOn({ today }: Proposal, locations: ReadonlyMap<string, Location>) {
+function notesOn({ today }: Proposal, locations: ReadonlyMap<string, EditLocation>) {
   const labelsOf = (address: string) => Object.entries(locations.get(address) ?? {});
   const corrected = machinesOf(
     describeCluster(today.cluster, today.plan).nodes.filter((node) =>

@@ -21,7 +21,7 @@ import { defaultCopies } from '../new/wishes';
 import { withOrderedNodes } from './layout';
 import { adding, times } from './machines';
 import { settingReplicas } from './replicas';
-import { changed, inTurn, type Step } from './steps';
+import { changed, type EditStep, inTurn } from './steps';
 
 const messages = {
   bound: tr('The manifests bind the Pods to {count} zones by name. Change those names by hand.'),
@@ -70,7 +70,7 @@ export function podZones(proposal: Proposal): Result<Proposal> {
   );
   // A group that is confined to some zones is spread over those.
   const zonesOf = (set: PodSet) => (set.scheduling.zones ? namedZonesOf([set]) : zones);
-  const spreading: Step = (one) =>
+  const spreading: EditStep = (one) =>
     changed(one, {
       edits: isV2
         ? unspread.flatMap((set) => policyEdits(set.spec, key, zonesOf(set)))
@@ -117,7 +117,7 @@ function policyEdits(spec: MapNode, key: string, zones: readonly string[]): read
 }
 
 /** Returns the step that adds the zone and the Node to PD's location labels, if they lack a zone. */
-function withZoneLevel(key: string): Step {
+function withZoneLevel(key: string): EditStep {
   return (proposal) => {
     const { cluster } = proposal;
     const levels = cluster.replication.locationLabels.value;

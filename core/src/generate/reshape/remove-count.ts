@@ -5,13 +5,13 @@ import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
-import { type Fleet, fleetOf, type Group, groupsWith, storesMatching } from '../../model/capacity/fleet';
+import { type Fleet, type FleetGroup, fleetOf, groupsWith, storesMatching } from '../../model/capacity/fleet';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import type { Component } from '../../model/results/resource';
 import { componentNames, componentOf } from '../../model/sizing/components';
 import type { Proposal } from '../../workspace/proposal/proposal';
-import { type Location, machinesOf, nodesIn, readPlace } from './locations';
+import { type EditLocation, machinesOf, nodesIn, readPlace } from './locations';
 import { podZoneRefusal, removing } from './machines';
 import { descriptionOf } from './steps';
 
@@ -38,7 +38,7 @@ export function removeCount(
   const ofComponent = (nodes: readonly Node[]) => nodes.filter((node) => componentOf(node) === component);
   const all = ofComponent(described.nodes);
   if (all.length === 0) return refused(messages.none, { name });
-  const place: Result<Location> =
+  const place: Result<EditLocation> =
     placeText === undefined ? { ok: true, result: {} } : readPlace(described, placeText);
   if (!place.ok) return described.isKubernetes ? podZoneRefusal : place;
   const among = nodesIn(described, place.result);
@@ -79,7 +79,7 @@ export function removeCount(
 function leavesTooFewStores(described: Description, removed: readonly Node[]): boolean {
   const { groups, rules } = fleetOf(described);
   const leaving = groupsWith(groups, removed);
-  const storeCount = (some: readonly Group[], ruleSet: Fleet['rules']) =>
+  const storeCount = (some: readonly FleetGroup[], ruleSet: Fleet['rules']) =>
     sum(some.map((group) => group.count * storesMatching(group, ruleSet, rules)));
   const known = rules.filter(({ merged }) => merged.length > 0);
   const byData = groupBy(known, ({ component, dataClass }) => `${component} ${dataClass}`);

@@ -10,7 +10,7 @@ import type { Node } from '../../model/description/nodes';
 import { componentOf } from '../../model/sizing/components';
 import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
-import { type Location, locationOf, machinesOf, placeLevelsOf, storesOf } from './locations';
+import { type EditLocation, locationOf, machinesOf, placeLevelsOf, storesOf } from './locations';
 import { adding, removing, type WantedMachine } from './machines';
 import { nodesNamed, withCohosted } from './named-machines';
 import { equipping, hardwareKeys, type NewHardware, readHardware } from './new-hardware';
@@ -121,7 +121,7 @@ export function replace(proposal: Proposal, edit: ReplaceEdit): Result<Proposal>
 }
 
 /** Returns where a node is, also on the levels that only the plan knows. */
-function placeOf(described: Description, node: Node): Location {
+function placeOf(described: Description, node: Node): EditLocation {
   const isOnlyPlanned = (key: string) =>
     rankOf(key) !== undefined && described.levels.every((level) => level.toLowerCase() !== key);
   const planned = (node.plannedKeys ?? []).filter((key) => isOnlyPlanned(key) && !isMachineLevel(key));

@@ -8,7 +8,7 @@ import type { Proposal } from '../../workspace/proposal/proposal';
 import { hasOwnRules } from './leader-rules';
 import { locationOf, machinesOf, storesOf, zoneLevelOf } from './locations';
 import { adding, chosenMachines } from './machines';
-import { changed, descriptionOf, inTurn, type Step, unusualStyle } from './steps';
+import { changed, descriptionOf, type EditStep, inTurn, unusualStyle } from './steps';
 
 const messages = {
   setByRules: tr(
@@ -31,7 +31,7 @@ export function replicas(proposal: Proposal, count: number): Result<Proposal> {
 }
 
 /** Returns the step that writes `max-replicas`. */
-export function settingReplicas(count: number): Step {
+export function settingReplicas(count: number): EditStep {
   return (proposal) => {
     const { cluster } = proposal;
     if (
@@ -48,7 +48,7 @@ export function settingReplicas(count: number): Step {
 }
 
 /** Adds TiKV if there are fewer machines than copies. Each zone then gets as many as its share of the copies needs. */
-const withMachineForEachCopy: Step = (proposal) => {
+const withMachineForEachCopy: EditStep = (proposal) => {
   const described = descriptionOf(proposal);
   const copies = proposal.cluster.replication.maxReplicas.value;
   const machines = machinesOf(storesOf(described));

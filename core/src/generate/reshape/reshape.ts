@@ -33,7 +33,7 @@ import { forwarding } from './settings/forwarding';
 import { isolation } from './settings/isolation';
 import { withoutStaleComments } from './stale-comments';
 import { withoutStaleLinks } from './stale-links';
-import { changed, descriptionOf, inTurn, type Step } from './steps';
+import { changed, descriptionOf, type EditStep, inTurn } from './steps';
 import { storesPerMachine } from './stores-per-machine';
 import { firstTiflash } from './tiflash/first-nodes';
 import { tiflashS3 } from './tiflash-s3';
@@ -177,7 +177,7 @@ function made(proposal: Proposal, edit: ClusterEdit): Result<Proposal> {
 }
 
 /** Lowers `isolation-level` if it now has fewer domains than there are copies. */
-const withFittingIsolation: Step = (proposal) => {
+const withFittingIsolation: EditStep = (proposal) => {
   if (proposal.cluster.replication.isolationLevel.value === '' || ownedByTiUP(proposal.cluster))
     return changed(proposal, {});
   const { level, edits } = loweredIsolation(descriptionOf(proposal));

@@ -4,7 +4,7 @@ import { message, tr } from '../../base/messages/message';
 import type { Edit, Place } from '../../base/text/tree/node';
 import { lineStart } from '../../base/text/yaml/lexical';
 import type { Proposal } from '../../workspace/proposal/proposal';
-import { changed, type Step } from './steps';
+import { changed, type EditStep } from './steps';
 
 const removed = tr('The comment on {key} is removed, because it describes the old value.');
 
@@ -19,7 +19,7 @@ const numberWords: Readonly<Record<number, readonly string[]>> = {
 };
 
 /** Returns the step that removes the comments which name a value of `before`, and not its successor. */
-export function withoutStaleComments(before: Proposal): Step {
+export function withoutStaleComments(before: Proposal): EditStep {
   return (proposal) => {
     const stale = (['maxReplicas', 'isolationLevel'] as const).flatMap((field) => {
       const [old, { value, at }] = [before.cluster.replication[field], proposal.cluster.replication[field]];

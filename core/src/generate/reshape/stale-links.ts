@@ -9,7 +9,7 @@ import { linkName } from '../../model/network/links';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { withCaveat } from './caveats';
 import { pathOfEntry } from './link';
-import { changed, descriptionOf, type Step } from './steps';
+import { changed, descriptionOf, type EditStep } from './steps';
 
 const messages = {
   removed: tr('The cluster no longer has these links, so they are removed from the plan file: {links}.'),
@@ -22,7 +22,7 @@ const messages = {
  * Returns the step that removes the entries which counted in `before`, and have lost an end since. A later site of the
  * same name would otherwise inherit their figures. The step also questions a round trip that is too short for a link which now joins two regions.
  */
-export function withoutStaleLinks(before: Proposal): Step {
+export function withoutStaleLinks(before: Proposal): EditStep {
   return (proposal) => {
     if (!before.plan?.network.links.length) return changed(proposal, {});
     const [was, now] = [descriptionOf(before).network, descriptionOf(proposal).network];

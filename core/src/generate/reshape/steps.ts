@@ -7,7 +7,7 @@ import type { Proposal } from '../../workspace/proposal/proposal';
 import type { ControlEdits } from '../what-if/control-definition';
 import { withControlEdits } from '../what-if/rewrite';
 
-export type Step = (proposal: Proposal) => Result<Proposal>;
+export type EditStep = (proposal: Proposal) => Result<Proposal>;
 
 const notEditable = tr(
   'The files give this through a YAML anchor that other nodes share, or in an unusual style. Give each node its own lines first.',
@@ -17,7 +17,7 @@ const notEditable = tr(
 export const unusualStyle: Result<never> = refused(notEditable);
 
 /** Returns a step that makes all the steps in turn, and stops at the first refusal. */
-export function inTurn(...steps: readonly Step[]): Step {
+export function inTurn(...steps: readonly EditStep[]): EditStep {
   return (start) =>
     steps.reduce<Result<Proposal>>((last, step) => (last.ok ? step(last.result) : last), {
       ok: true,

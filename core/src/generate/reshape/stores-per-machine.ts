@@ -20,7 +20,7 @@ import { type Instance, isTiKV } from '../../input/cluster/cluster';
 import { dataDirOf } from '../../input/cluster/data-dir';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 import { givesDisk } from '../../input/formats/plan/machine-types';
-import type { Disk } from '../../input/formats/plan/plan';
+import type { PlanDiskEntry } from '../../input/formats/plan/plan';
 import { machineOf } from '../../model/sizing/components';
 import { defaultCacheShare } from '../../model/sizing/memory/cache-bytes';
 import { idleNeeds } from '../../model/sizing/memory/process-needs';
@@ -34,7 +34,7 @@ import { readPoolKeys } from '../what-if/limits';
 import { diskYaml } from '../what-if/planned-sizes';
 import { withHostLevel } from './levels';
 import { removing } from './machines';
-import { changed, descriptionOf, inTurn, type Step, unusualStyle, withNotes } from './steps';
+import { changed, descriptionOf, type EditStep, inTurn, unusualStyle, withNotes } from './steps';
 
 const messages = {
   disks: tr('Give each new store a disk of its own, mounted at {mounts}.'),
@@ -60,7 +60,7 @@ export function storesPerMachine(proposal: Proposal, count: number): Result<Prop
 }
 
 /** Returns the step that fills each machine up to `count` stores. */
-function addingStores(count: number): Step {
+function addingStores(count: number): EditStep {
   return (proposal) => {
     const { cluster } = proposal;
     const list = find(asMap(cluster.root), 'tikv_servers')?.value;
@@ -119,7 +119,7 @@ function furtherStores({ cluster, plan }: Proposal, present: Machine, count: num
     return port;
   };
   const sections = [plan?.hosts.get(address), plan?.hardware.get('tikv'), plan?.hardware.get('default')];
-  const disks: Disk[] = [...(sections.find(givesDisk)?.disks ?? [])];
+  const disks: PlanDiskEntry[] = [...(sections.find(givesDisk)?.disks ?? [])];
   const mounted = disks.map((disk) => ({ disk, ...(disk.path && { path: disk.path.value }) }));
   const diskOf = (instance: Instance) => mountOf(dataDirOf(instance) ?? '', mounted)?.disk;
   const likeDisk = diskOf(like);
@@ -223,7 +223,7 @@ function diskEntries({ plan, cluster }: Proposal, machines: readonly GrownMachin
 }
 
 /** Returns the step that divides what a machine's stores had in `before` among the stores that it has now. */
-function dividingMachines(before: Proposal): Step {
+function dividingMachines(before: Proposal): EditStep {
   return (proposal) => {
     const [oldMachines, oldNeeds] = [machinesIn(before), idleNeeds(before.cluster, before.plan)];
     const advised = advisedShapes.physical.tikv;

@@ -22,7 +22,7 @@ import { leaderPlacesOf } from './leader-rules';
 import { locationOf, nodesIn, storesOf } from './locations';
 import { adding, removing, times } from './machines';
 import { countOf, maxMachines, pairsOf } from './operands';
-import { changed, descriptionOf, inTurn, type Step, withNotes } from './steps';
+import { changed, descriptionOf, type EditStep, inTurn, withNotes } from './steps';
 
 export interface TiflashS3Edit {
   readonly kind: 'tiflash-s3';
@@ -97,10 +97,10 @@ export function tiflashS3(proposal: Proposal, edit: TiflashS3Edit): Result<Propo
   const nearStore = storesOf(described).find((store) => !farNodes.includes(store));
   const place = far && nearStore ? locationOf(nearStore, [far.key]) : {};
   const addingNodes =
-    (mode: 'write' | 'compute'): Step =>
+    (mode: 'write' | 'compute'): EditStep =>
     (before) => {
       const oldIds = new Set(before.cluster.instances.map(({ id }) => id));
-      const configuring: Step = (one) =>
+      const configuring: EditStep = (one) =>
         changed(one, {
           edits: one.cluster.instances.flatMap((instance) => {
             const map = oldIds.has(instance.id) ? undefined : asMap(instance.node);
@@ -147,7 +147,7 @@ function settingsOf(
 }
 
 /** Turns TiDB's switch on wherever it is stated, and for the other servers in `server_configs`. */
-const switchingTidb: Step = (proposal) => {
+const switchingTidb: EditStep = (proposal) => {
   const { cluster } = proposal;
   const root = asMap(cluster.root);
   const stated = new Set(

@@ -22,7 +22,7 @@ import { kubernetesSize } from './sizes';
 
 const scaledNote = tr('The new hardware also changes {keys}.');
 
-export type HardwareResource = SizedResource | 'cpu';
+export type AdjustableResource = SizedResource | 'cpu';
 
 /** The settings that limit the memory of a TiKV. */
 export const tikvMemoryKeys = [...cacheKeys, 'memory-usage-limit'];
@@ -37,22 +37,23 @@ export const readPoolKeys = [
 ];
 
 /** The settings that are chosen for the size of a machine. Unscaled, they would waste it or ask for more than it has. */
-const scaledKeys: Readonly<Record<HardwareResource, Partial<Record<Role, readonly (string | undefined)[]>>>> =
-  {
-    cpu: {
-      tikv: [
-        ...readPoolKeys,
-        'server.grpc-concurrency',
-        'storage.scheduler-worker-pool-size',
-        'raftstore.store-pool-size',
-        'raftstore.apply-pool-size',
-      ],
-      tidb: ['performance.max-procs'],
-      tiflash: ['profiles.default.max_threads'],
-    },
-    memory: { tikv: tikvMemoryKeys, tidb: [limitKeys.tidb], tiflash: [limitKeys.tiflash] },
-    disk: { tikv: ['raftstore.capacity'], tiflash: ['storage.remote.cache.capacity'] },
-  };
+const scaledKeys: Readonly<
+  Record<AdjustableResource, Partial<Record<Role, readonly (string | undefined)[]>>>
+> = {
+  cpu: {
+    tikv: [
+      ...readPoolKeys,
+      'server.grpc-concurrency',
+      'storage.scheduler-worker-pool-size',
+      'raftstore.store-pool-size',
+      'raftstore.apply-pool-size',
+    ],
+    tidb: ['performance.max-procs'],
+    tiflash: ['profiles.default.max_threads'],
+  },
+  memory: { tikv: tikvMemoryKeys, tidb: [limitKeys.tidb], tiflash: [limitKeys.tiflash] },
+  disk: { tikv: ['raftstore.capacity'], tiflash: ['storage.remote.cache.capacity'] },
+};
 
 /**
  * Returns a store's memory or disk limit in bytes. On Kubernetes it comes from the Pod. With TiUP it is `memory_limit`
@@ -94,7 +95,7 @@ export function scaleLimits(
 export function eachScaled<Item>(
   cluster: Cluster,
   instances: readonly Instance[],
-  resource: HardwareResource,
+  resource: AdjustableResource,
   factorOf: (instance: Instance) => number | undefined,
   scale: Scale<Item>,
 ): Item[] {
@@ -117,7 +118,7 @@ export function statedAmount(cluster: Cluster, instance: Instance, key: string):
 type Scale<Item> = (
   cluster: Cluster,
   instance: Instance,
-  resource: HardwareResource,
+  resource: AdjustableResource,
   factor: number,
 ) => readonly Item[];
 

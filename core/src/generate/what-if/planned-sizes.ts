@@ -12,7 +12,7 @@ import { type Instance, isTiKV } from '../../input/cluster/cluster';
 import { dataDirOf } from '../../input/cluster/data-dir';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 import { givesDisk } from '../../input/formats/plan/machine-types';
-import type { Disk, Hardware, Plan } from '../../input/formats/plan/plan';
+import type { Hardware, Plan, PlanDiskEntry } from '../../input/formats/plan/plan';
 import type { Proposal } from '../../workspace/proposal/proposal';
 
 export type SizedResource = 'disk' | 'memory';
@@ -112,7 +112,7 @@ function sourceOf(
 }
 
 /** Returns a disk as YAML, with its values spelled as in the plan. `newSize` replaces its size. */
-export function diskYaml({ path, size, iops, bandwidth }: Disk, newSize?: string): string {
+export function diskYaml({ path, size, iops, bandwidth }: PlanDiskEntry, newSize?: string): string {
   const spelled = (at: Place | undefined) => at?.block.text.slice(at.from, at.to);
   const fields = {
     path: path && stringText(path.value),

@@ -7,7 +7,7 @@ import { groupBy } from '../../base/collections/maps';
 import { present } from '../../base/collections/present';
 import { sum } from '../../base/collections/sum';
 import type { MachineType } from '../../base/facts/clouds/machine-type';
-import type { Cluster, DiskSpeed, Instance, Label, Resources } from './cluster';
+import type { Cluster, Instance, Label, Resources, StatedDiskSpeed } from './cluster';
 import { isStore } from './cluster';
 import { dataDirOf } from './data-dir';
 import { fromFile, type Sourced } from './source';
@@ -33,10 +33,10 @@ export interface PlannedHost {
   readonly numaNodes?: Sourced<number>;
   readonly disks: readonly PlannedDisk[];
   /** A disk speed stated without a size. It applies to the disks and volumes that have no speed of their own. */
-  readonly diskSpeed?: DiskSpeed;
+  readonly diskSpeed?: StatedDiskSpeed;
 }
 
-export interface PlannedDisk extends DiskSpeed {
+export interface PlannedDisk extends StatedDiskSpeed {
   /** The mount point. Undefined if the plan states only a size. */
   readonly path?: string;
   readonly sizeBytes: Sourced<number>;
@@ -127,18 +127,18 @@ function withLocalDisk(host: PlannedHost, { host: address, resources }: Instance
 }
 
 /** Returns a store's part of the speeds that the plan states for its disk, whatever its machine allows. */
-export function statedSpeedOf({ volume, diskIops, diskBytesPerSecond }: Resources): DiskSpeed {
-  return volume?.stated ?? present<DiskSpeed>({ iops: diskIops, bytesPerSecond: diskBytesPerSecond });
+export function statedSpeedOf({ volume, diskIops, diskBytesPerSecond }: Resources): StatedDiskSpeed {
+  return volume?.stated ?? present<StatedDiskSpeed>({ iops: diskIops, bytesPerSecond: diskBytesPerSecond });
 }
 
 /** Returns true if a faster volume would not make a store faster. */
-export function isAtVolumeLimit({ volume }: Resources, key: keyof DiskSpeed): boolean {
+export function isAtVolumeLimit({ volume }: Resources, key: keyof StatedDiskSpeed): boolean {
   const limit = volume?.limit[key];
   return limit !== undefined && limit.value <= (volume?.stated[key]?.value ?? Infinity);
 }
 
 /** Returns true if a store is taken to be as fast as its machine allows, because the plan states no speed. */
-export function isSpeedAssumed({ volume }: Resources, key: keyof DiskSpeed): boolean {
+export function isSpeedAssumed({ volume }: Resources, key: keyof StatedDiskSpeed): boolean {
   return volume?.limit[key] !== undefined && volume.stated[key] === undefined;
 }
 
@@ -149,8 +149,11 @@ function disksOf(sections: readonly PlannedHost[]): Pick<PlannedHost, 'disks' | 
   if (sections.every(({ diskSpeed }) => diskSpeed === undefined)) return { disks };
   const speedOf = (disk?: PlannedDisk) => {
     const speeds = sections.flatMap((host) => [host === sectionWithDisks ? disk : undefined, host.diskSpeed]);
-    const firstStated = (key: keyof DiskSpeed) => speeds.find((one) => one?.[key])?.[key];
-    return present<DiskSpeed>({ iops: firstStated('iops'), bytesPerSecond: firstStated('bytesPerSecond') });
+    const firstStated = (key: keyof StatedDiskSpeed) => speeds.find((one) => one?.[key])?.[key];
+    return present<StatedDiskSpeed>({
+      iops: firstStated('iops'),
+      bytesPerSecond: firstStated('bytesPerSecond'),
+    });
   };
   return { disks: disks.map((disk) => ({ ...disk, ...speedOf(disk) })), diskSpeed: speedOf() };
 }
@@ -218,7 +221,7 @@ function smaller(
  * An instance's share of its disks. `wholeBytes` is the size of the undivided disk. `sharedDiskId` is set only if several
  * stores use the disk.
  */
-interface DiskPart extends DiskSpeed, Pick<Resources, 'smallFirstDisk'> {
+interface DiskPart extends StatedDiskSpeed, Pick<Resources, 'smallFirstDisk'> {
   readonly usableBytes: Sourced<number>;
   /** What the capacities of TiFlash's directories leave of its disks. */
   readonly cappedBytes?: Sourced<number>;
@@ -262,7 +265,7 @@ function divided(whole: Sourced<number>, storeCount: number): Sourced<number> {
   return storeCount <= 1 ? whole : { ...whole, value: Math.floor(whole.value / storeCount) };
 }
 
-function dividedSpeed({ iops, bytesPerSecond }: DiskSpeed = {}, storeCount = 1): DiskSpeed {
+function dividedSpeed({ iops, bytesPerSecond }: StatedDiskSpeed = {}, storeCount = 1): StatedDiskSpeed {
   return {
     ...(iops && { iops: divided(iops, storeCount) }),
     ...(bytesPerSecond && { bytesPerSecond: divided(bytesPerSecond, storeCount) }),

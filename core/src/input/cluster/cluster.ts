@@ -12,7 +12,7 @@ import type { Label } from './label';
 import type { Placement } from './placement';
 import type { PodSet } from './pod-set';
 import type { RunningState, RunningStore, UnmatchedOutput } from './running';
-import type { Shown } from './shown';
+import type { PastedFacts } from './shown';
 import type { Sourced } from './source';
 import type { SurviveObjective } from './survive-objective';
 import type { TiflashStatement } from './tiflash-statements';
@@ -54,7 +54,7 @@ export interface DirCapacities {
   readonly at: SequenceNode;
 }
 
-export interface DiskSpeed {
+export interface StatedDiskSpeed {
   readonly iops?: Sourced<number>;
   readonly bytesPerSecond?: Sourced<number>;
 }
@@ -85,7 +85,7 @@ export interface Resources {
   readonly diskIops?: Sourced<number>;
   readonly diskBytesPerSecond?: Sourced<number>;
   /** Set for a store on a volume of a known type: its parts of the speeds that the plan states, and of the machine's limits. */
-  readonly volume?: { readonly stated: DiskSpeed; readonly limit: DiskSpeed };
+  readonly volume?: { readonly stated: StatedDiskSpeed; readonly limit: StatedDiskSpeed };
   /** The id of a disk that several stores of a machine share. Only a plan states it. */
   readonly sharedDisk?: string;
   /** The NUMA nodes, cores and memory of the whole machine. Only a plan states them. */
@@ -183,7 +183,7 @@ export interface RefusedSetting {
 }
 
 /** A section of the file, such as `tikv_servers` or `spec.tikv`. Lenses are shown on sections. */
-export interface Section {
+export interface FileSection {
   readonly role: Role;
   readonly name: string;
   /** The place of the section's key. `place` covers the whole section. */
@@ -224,7 +224,7 @@ export interface ListedPod {
 
 export interface MonitorPods {
   readonly set: PodSet;
-  readonly section: Section;
+  readonly section: FileSection;
   readonly instances: readonly Instance[];
 }
 
@@ -256,7 +256,7 @@ export interface Cluster extends ClusterVariables {
   readonly version: Sourced<string>;
   readonly instances: readonly Instance[];
   readonly replication: Replication;
-  readonly sections: readonly Section[];
+  readonly sections: readonly FileSection[];
   /**
    * The root YAML map, for rules on keys that this type omits. A scale-out file has the root of the topology that it
    * extends, because that topology's settings apply.
@@ -294,7 +294,7 @@ export interface Cluster extends ClusterVariables {
    * The node states from command output other than dumps, such as `tiup cluster display`. They are read from files
    * beside the cluster, or from comments written by `import`.
    */
-  readonly shown?: Shown | undefined;
+  readonly shown?: PastedFacts | undefined;
   /** Output that came with the cluster, but is not used because none of its stores matches a node. */
   readonly unmatchedOutput?: UnmatchedOutput;
   /**
@@ -303,7 +303,7 @@ export interface Cluster extends ClusterVariables {
    */
   readonly base?: string;
   /** Set if this cluster is a proposal: what it takes over from the cluster that runs today. */
-  readonly proposed?: Proposed;
+  readonly proposed?: ProposalLink;
   /**
    * Set if a proposal removes stores: the labels that each of their subnets suggests today. They are empty for a subnet
    * that suggests none.
@@ -318,7 +318,7 @@ export interface Cluster extends ClusterVariables {
 }
 
 /** The link from a proposed cluster to today's, on which the plan's measurements and the dumps were made. */
-export interface Proposed {
+export interface ProposalLink {
   /** The proposed cluster without the facts from today's dumps. */
   readonly written: Cluster;
   /** Today's cluster as it runs. */

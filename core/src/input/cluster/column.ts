@@ -1,7 +1,7 @@
 type TypedArray = Uint8Array | Uint32Array | Int32Array | Float64Array;
 
 /** A growable typed array, which collects numbers without an intermediate JavaScript array. */
-export class Column<A extends TypedArray> {
+export class NumberColumn<A extends TypedArray> {
   length = 0;
   private values: A;
 

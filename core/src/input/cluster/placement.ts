@@ -4,7 +4,7 @@
  */
 
 import type { MapNode, Place } from '../../base/text/tree/node';
-import type { Rule, RuleGroup, RuleRole } from '../../engines/placement/model/rule';
+import type { PdRule, RuleGroup, RuleRole } from '../../engines/placement/model/rule';
 
 /** A word with its place in a file. */
 export interface PlacedWord {
@@ -36,7 +36,7 @@ export interface ConstraintPlaces {
 
 /** A rule that PD would accept, with its places. */
 export interface WrittenRule {
-  readonly rule: Rule;
+  readonly rule: PdRule;
   /** The token that names the rule: its id, or the option of a policy. */
   readonly at: Place;
   readonly countAt: Place;

@@ -20,7 +20,7 @@ export interface PodSet {
   /** The enclosing `spec`. Its settings are the fallback for those that `pods` lacks. */
   readonly spec: MapNode;
   readonly constraints: Constraints;
-  readonly scheduling: Scheduling;
+  readonly scheduling: PodScheduling;
   readonly container: Container;
   /** The Pod of a TidbCluster's discovery service, which a new PD waits for. Only the first set of the TidbCluster has it. */
   readonly discovery?: Pick<PodSet, 'constraints' | 'container'>;
@@ -30,11 +30,11 @@ export interface PodSet {
   readonly hasConfigElsewhere?: true;
   /** The configuration of the TiKV learner that runs inside TiFlash. Undefined for other roles. */
   readonly learnerConfig: MapNode | undefined;
-  readonly failover?: Failover | undefined;
+  readonly failover?: PodFailover | undefined;
 }
 
 /** The Pods that TiDB Operator has added for failed ones, according to a TidbCluster's `status`. */
-export interface Failover {
+export interface PodFailover {
   readonly at: Place;
   /** The names of the Pods that failed, and of those that were added. */
   readonly failed: readonly string[];
@@ -63,10 +63,10 @@ export type Amounts = Readonly<Record<'cpu' | 'memory', ScalarNode | undefined>>
 export interface Constraints extends Pod {
   readonly allowedNodes: readonly (readonly WrittenRequirement[])[];
   readonly allowedNodesAt: Place | undefined;
-  readonly affinity: readonly Term[];
-  readonly antiAffinity: readonly Term[];
-  readonly preferredAntiAffinity: readonly Term[];
-  readonly spread: readonly Spread[];
+  readonly affinity: readonly AffinityTerm[];
+  readonly antiAffinity: readonly AffinityTerm[];
+  readonly preferredAntiAffinity: readonly AffinityTerm[];
+  readonly spread: readonly SpreadConstraint[];
   /** The `schedulerName`, unless it is the default. */
   readonly scheduler: ScalarNode | undefined;
 }
@@ -76,7 +76,7 @@ export interface WrittenRequirement extends Requirement {
   readonly scalars: readonly ScalarNode[];
 }
 
-export interface Term extends PodTerm, TopologyKey {
+export interface AffinityTerm extends PodTerm, TopologyKey {
   readonly map: MapNode;
   /** True if the manifest does not show which Pods the term selects. The selector then leaves out those conditions. */
   readonly isUndecided?: true;
@@ -88,10 +88,10 @@ export interface Term extends PodTerm, TopologyKey {
   readonly isOfPorts?: true;
 }
 
-export interface Spread extends Term, SpreadTerm {}
+export interface SpreadConstraint extends AffinityTerm, SpreadTerm {}
 
 /** What the constraints do for the Pods of a set. A constraint that selects none of them does not count. */
-export interface Scheduling {
+export interface PodScheduling {
   /** The topology spread constraints that the scheduler must obey. Each names a Node label to spread the Pods over. */
   readonly spread: readonly Skew[];
   /** True if the Pods are kept apart, either by tidb-scheduler or by a required or preferred anti-affinity. */

@@ -3,7 +3,7 @@
 import type { Message } from '../../base/messages/message';
 import type { LongText } from '../../base/text/tree/long-text';
 import type { MapNode, Place } from '../../base/text/tree/node';
-import type { NodeState } from '../../engines/placement/model/store';
+import type { StoreLifeStage } from '../../engines/placement/model/store';
 import type { Label } from './label';
 import type { Sourced } from './source';
 
@@ -12,7 +12,7 @@ export type RunningStoreState = 'Up' | 'Offline' | 'Tombstone' | 'Disconnected' 
 
 /** Details of a store, as `pd-ctl store` prints them. Dumps of old versions lack some of them. */
 export interface RunningStatus {
-  readonly nodeState?: NodeState;
+  readonly nodeState?: StoreLifeStage;
   /** The time of the last heartbeat, in milliseconds since 1970. */
   readonly heartbeatMs?: number;
   /** Set if that time had no time zone, as in SQL. It is read as UTC, so only differences within one table are valid. */
@@ -63,7 +63,7 @@ export function estimatedUsedBytes({ usedBytes, capacityBytes, availableBytes }:
 
 /** The roles of a peer. `incoming` and `demoting` peers vote in only one of the two configurations of a joint consensus. */
 export const peerRoles = ['voter', 'learner', 'incoming', 'demoting', 'witness'] as const;
-export type PeerRole = (typeof peerRoles)[number];
+export type DumpedPeerRole = (typeof peerRoles)[number];
 
 /** The Regions of a dump. There may be millions, so each field is an array with one element for each Region or peer. */
 export interface RunningRegions {

@@ -31,7 +31,7 @@ export interface ShownState {
 }
 
 /** What the pasted output says of one cluster. */
-export interface Shown {
+export interface PastedFacts {
   readonly unseen: ReadonlySet<Unseen>;
   /** The components for which the output shows the state of every node. */
   readonly seenRoles: ReadonlySet<string>;

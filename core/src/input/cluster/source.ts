@@ -11,12 +11,13 @@ import type { Place } from '../../base/text/tree/node';
  * - `default`: a default.
  * - `derived`: a computation from other values.
  */
-export type Origin = 'file' | 'global' | 'plan' | 'state' | 'directive' | 'setting' | 'default' | 'derived';
+export type ValueOrigin =
+  'file' | 'global' | 'plan' | 'state' | 'directive' | 'setting' | 'default' | 'derived';
 
 /** A value with its source. `at` is undefined if no file states the value, as for a default. */
 export interface Sourced<T> {
   readonly value: T;
-  readonly origin: Origin;
+  readonly origin: ValueOrigin;
   readonly at?: Place;
 }
 

@@ -4,7 +4,7 @@
  * RAMInBytes.
  */
 import { atLeast } from '../../base/facts/versions';
-import type { Resolved } from '../../base/text/tree/scalar';
+import type { ResolvedScalar } from '../../base/text/tree/scalar';
 import type { ConfigEntry } from '../formats/keys';
 import { tomlSourceScalarOf } from '../formats/operator/config/config';
 import { type ConfigKey, configKey, configKeys } from '../schemas/config/catalogue';
@@ -52,7 +52,7 @@ export function isPdSize(text: string): boolean {
  * decode it. Returns undefined if PD has no special behaviour for the value, so that the general rules apply.
  */
 export function faultInPd(
-  scalar: Resolved,
+  scalar: ResolvedScalar,
   key: ConfigKey,
   config: ConfigMap,
 ): 'type' | 'unit' | 'none' | undefined {

@@ -4,7 +4,7 @@
  * tikv/client-go, config/client.go; BurntSushi/toml, decode.go.
  */
 import { atLeast } from '../../base/facts/versions';
-import type { Resolved } from '../../base/text/tree/scalar';
+import type { ResolvedScalar } from '../../base/text/tree/scalar';
 import { parseGoDuration } from '../../base/units/duration';
 import type { ConfigKey } from '../schemas/config/catalogue';
 import { zapLogLevels } from './pd-words';
@@ -26,7 +26,7 @@ const durationsInSeconds =
  * decode it, and undefined if the general rules apply.
  */
 export function faultInTidb(
-  scalar: Resolved,
+  scalar: ResolvedScalar,
   { key, type }: ConfigKey,
 ): 'type' | 'unit' | 'none' | undefined {
   if (type === 'enum') return scalar.type === 'string' ? undefined : 'type';

@@ -4,7 +4,7 @@
  */
 
 import type { ScalarNode } from '../../base/text/tree/node';
-import { type Resolved, resolveScalar } from '../../base/text/tree/scalar';
+import { type ResolvedScalar, resolveScalar } from '../../base/text/tree/scalar';
 import { asScalar } from '../../base/text/tree/walk';
 import { isBlank, isTemplate } from '../../base/text/yaml/templates';
 import { parseReadableSize } from '../../base/units/bytes';
@@ -34,7 +34,7 @@ export function isRust({ component }: { readonly component: ConfigComponent }): 
  * Returns a scalar's type and value as the deployer (TiUP or TiDB Operator) reads them, before it writes the
  * component's configuration file.
  */
-export function decodeConfigScalar(scalar: ScalarNode, { deployer }: ConfigMap): Resolved {
+export function decodeConfigScalar(scalar: ScalarNode, { deployer }: ConfigMap): ResolvedScalar {
   return resolveScalar(scalar, deployer === 'tiup' ? 'tiup' : 'kubernetes');
 }
 
@@ -87,12 +87,12 @@ export function isPlaceholder(scalar: ScalarNode): boolean {
 }
 
 /** Reports letters in a numeric setting. TiFlash parses most values from text, so it accepts everything else. */
-function faultInTiFlash(decoded: Resolved, { type }: ConfigKey): ValueFault | undefined {
+function faultInTiFlash(decoded: ResolvedScalar, { type }: ConfigKey): ValueFault | undefined {
   if (type !== 'int' && type !== 'int|float') return undefined;
   return decoded.type === 'string' && /[A-Za-z]/.test(decoded.value) ? 'type' : undefined;
 }
 
-function faultOfScalar(decoded: Resolved, key: ConfigKey, config: ConfigMap): ValueFault | undefined {
+function faultOfScalar(decoded: ResolvedScalar, key: ConfigKey, config: ConfigMap): ValueFault | undefined {
   switch (key.type) {
     case 'bool':
       return decoded.type === 'boolean' ? undefined : 'type';
@@ -132,7 +132,7 @@ function takesMilliseconds({ component, key }: ConfigKey): boolean {
   );
 }
 
-function faultOfDuration(decoded: Resolved, config: ConfigMap): ValueFault | undefined {
+function faultOfDuration(decoded: ResolvedScalar, config: ConfigMap): ValueFault | undefined {
   if (decoded.type === 'boolean') return 'type';
   if (decoded.type === 'string') {
     return decoded.value === '' || durationMs(decoded.value, config) !== undefined ? undefined : 'unit';

@@ -9,7 +9,7 @@ import { asMap, find, itemsAt, mapAt, textAt } from '../../base/text/tree/walk';
 import { objectsOf } from './operator/kind';
 
 /** One source that a Kustomization or a HelmRelease of Flux, or an Application of Argo CD, renders and deploys. */
-export interface Delivery {
+export interface GitOpsSource {
   readonly tool: 'flux build' | 'helm get manifest' | 'argocd app manifests';
   /** The source's folder, from the root of its repository. For a chart of a registry, the chart's name. */
   readonly source: string;
@@ -24,11 +24,11 @@ export function mayHaveDeliveries(text: string): boolean {
   return text.includes('.toolkit.fluxcd.io/') || text.includes('argoproj.io/');
 }
 
-export const deliveriesIn = remembered(({ text, documents }: ParsedFile): readonly Delivery[] =>
+export const deliveriesIn = remembered(({ text, documents }: ParsedFile): readonly GitOpsSource[] =>
   mayHaveDeliveries(text) ? documents.flatMap(({ root }) => objectsOf(root)).flatMap(deliveriesOf) : [],
 );
 
-function deliveriesOf(root: MapNode): Delivery[] {
+function deliveriesOf(root: MapNode): GitOpsSource[] {
   const spec = mapAt(root, 'spec');
   if (spec === undefined) return [];
   switch (`${textAt(root, 'apiVersion')?.split('/')[0]} ${textAt(root, 'kind')}`) {
@@ -48,7 +48,7 @@ function deliveriesOf(root: MapNode): Delivery[] {
   }
 }
 
-function applicationSources(spec: MapNode, root: MapNode): Delivery[] {
+function applicationSources(spec: MapNode, root: MapNode): GitOpsSource[] {
   return [mapAt(spec, 'source'), ...itemsAt(spec, 'sources').map(asMap)]
     .filter((source) => source !== undefined)
     .map((source) => ({
@@ -71,7 +71,7 @@ function templatesOf(owner: MapNode | undefined, depth = 0): MapNode[] {
 }
 
 /** Returns the command that prints what is deployed. `folder` is the local path of the source, if it is known. */
-export function renderCommand({ tool, root, source }: Delivery, folder?: string): string {
+export function renderCommand({ tool, root, source }: GitOpsSource, folder?: string): string {
   const [metadata, spec] = [mapAt(root, 'metadata'), mapAt(root, 'spec')];
   const name = plainName(metadata, 'name') ?? 'NAME';
   const flag = (namespace: string | undefined) => (namespace ? ` -n ${namespace}` : '');

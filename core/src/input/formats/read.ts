@@ -27,7 +27,7 @@ import { isScenario, readScenario } from './scenario/read';
 import type { Scenario } from './scenario/scenario';
 import { readServerConfig } from './server-config';
 import { isSettings, readSettings } from './settings/read';
-import type { Settings } from './settings/settings';
+import type { FolderSettings } from './settings/settings';
 import { withImportDirectives } from './shown';
 import { readSql, type SqlFile } from './sql/read';
 import { detectTopology } from './tiup/detect';
@@ -44,7 +44,7 @@ export interface ReadResult {
   /** Only for the kind `scenario`. */
   readonly scenario?: Scenario;
   /** Only for the kind `settings`. */
-  readonly settings?: Settings;
+  readonly settings?: FolderSettings;
   /** The placement rules. Only for the kind `pd-json`. */
   readonly rules?: RuleFile;
   /** Only for the kind `sql`. */

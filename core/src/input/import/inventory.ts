@@ -12,7 +12,7 @@ import type { DumpKind } from '../formats/pd/kind';
 import type { MeasuredHistory } from './history/history';
 import type { KubectlNode, Listing } from './kubectl/listing';
 import type { ServerStatus } from './mysql/counters';
-import type { Script } from './schema/script';
+import type { SqlScript } from './schema/script';
 
 /** What one source says about one cluster. */
 export interface Inventory {
@@ -34,7 +34,7 @@ export interface Inventory {
   /** The tables with their sizes. */
   readonly tables?: readonly ImportedTable[];
   /** The SQL statements about tables. They must be applied after the statements of earlier files. */
-  readonly script?: Script;
+  readonly script?: SqlScript;
   /** The files that the import writes to the folder `state/`, in the format that pd-ctl prints. */
   readonly dumps?: readonly ImportedDump[];
   /** True if the output lists only some of the stores. */
@@ -43,14 +43,14 @@ export interface Inventory {
   readonly lackingColumns?: readonly string[];
   /** Outputs of MySQL's `SHOW GLOBAL STATUS`. A load follows only from those of all sources together. */
   readonly statuses?: readonly ServerStatus[];
-  readonly measured?: readonly Measurement[];
+  readonly measured?: readonly ImportedMeasurement[];
   readonly history?: MeasuredHistory;
   /** A sentence on a part of the text that was not read, and that may show a node that is down. */
   readonly gap?: Message;
   readonly warnings?: readonly Message[];
 }
 
-export type Labels = Readonly<Record<string, string>>;
+export type ImportedLabels = Readonly<Record<string, string>>;
 
 /** Port numbers by TiUP's keys, such as `status_port`. */
 export type Ports = Readonly<Record<string, number>>;
@@ -82,9 +82,9 @@ export interface ImportedNode {
   /** The TidbCluster of a Pod. It is set when the sources are merged. */
   readonly owner?: PodOwner;
   /** The location of a Pod's Kubernetes Node. It is set when the sources are merged. */
-  readonly machineLocation?: Labels;
+  readonly machineLocation?: ImportedLabels;
   /** The labels of the store. */
-  readonly labels?: Labels;
+  readonly labels?: ImportedLabels;
   /** The state as the source spells it, such as `Up`, `Pending Offline` or `CrashLoopBackOff`. */
   readonly state?: string;
   /** The store's state in a dump that the import writes to `state/`. */
@@ -153,7 +153,7 @@ export interface ImportedDump {
 }
 
 /** A measured value for the plan. */
-export interface Measurement {
+export interface ImportedMeasurement {
   /** The path in the plan, such as `workload.qps`. */
   readonly key: string;
   /** The value as the plan writes it, with its unit. */
@@ -168,4 +168,4 @@ export interface Measurement {
  * The result of reading a text: its inventories, or a problem with its `line`, counted from 1. Undefined if the text
  * is not in the format that the reader handles.
  */
-export type ImportResult = (Result<readonly Inventory[]> & { readonly line?: number }) | undefined;
+export type InventoryResult = (Result<readonly Inventory[]> & { readonly line?: number }) | undefined;

@@ -1,7 +1,7 @@
 /** Normalizes a node's role, version and labels, as read from the output of other tools. */
 
 import type { Role } from '../cluster/cluster';
-import type { ImportedNode, Labels } from './inventory';
+import type { ImportedLabels, ImportedNode } from './inventory';
 
 /** The roles that have the same name in those tools and in Regionwise. */
 const sameNameRoles: readonly Role[] = [
@@ -40,7 +40,7 @@ export function versionOf(text: string | undefined): { version?: string } {
 }
 
 /** Returns the node of a store. The label `engine` marks TiFlash, and is dropped because it is not a location. */
-export function storeNode(address: string, storeLabels: Labels): ImportedNode {
+export function storeNode(address: string, storeLabels: ImportedLabels): ImportedNode {
   const { engine, engine_role: engineRole, ...labels } = storeLabels;
   if (!engine?.startsWith('tiflash')) return { component: 'tikv', address, labels: storeLabels };
   const mode = engine === 'tiflash_compute' ? 'compute' : engineRole === 'write' ? 'write' : undefined;
@@ -48,7 +48,7 @@ export function storeNode(address: string, storeLabels: Labels): ImportedNode {
 }
 
 /** Parses labels from a list such as `a=1,b=2`. `separator` stands between a key and its value. */
-export function labelsOf(list: string, separator: string): Labels {
+export function labelsOf(list: string, separator: string): ImportedLabels {
   return Object.fromEntries(
     list.split(',').flatMap((pair) => {
       const separatorIndex = pair.indexOf(separator);

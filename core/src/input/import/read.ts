@@ -10,7 +10,7 @@ import { withCoverage } from './cluster/filtered';
 import { isClusterInfo, isHardware, readClusterInfo, readHardware } from './cluster/instances';
 import { readJson } from './cluster/json';
 import { isStoreStatus, readStoreStatus } from './cluster/store-status';
-import type { ImportResult, Inventory } from './inventory';
+import type { Inventory, InventoryResult } from './inventory';
 import { isKubectlJson, namesPodOrNode } from './kubectl/detect';
 import { withPodsAndNodes } from './kubectl/gather';
 import { listingOf } from './kubectl/objects';
@@ -22,10 +22,10 @@ import { readTableSizes } from './schema/sizes';
 import { readBox } from './tables/box';
 import { readDelimited } from './tables/delimited';
 import { readJsonRows } from './tables/json-rows';
-import { type ReaderFor, type Table, valueColumnOf } from './tables/table';
+import { type PastedTable, type ReaderFor, valueColumnOf } from './tables/table';
 import { readVertical } from './tables/vertical';
 import { importedResult, importProblem, type OutputBlock, type PastePosition } from './terminal/block';
-import { continuedPrompt, isPrompt, type Line, linesOf, sqlPrompt } from './terminal/lines';
+import { continuedPrompt, isPrompt, linesOf, sqlPrompt, type TerminalLine } from './terminal/lines';
 import { withinLineLimit } from './terminal/long-text';
 import { equalMasks, withDistinctStores } from './terminal/masks';
 import { messages } from './terminal/messages';
@@ -65,7 +65,7 @@ export function hasKnownOutput(head: string): boolean {
  * Reads schemas and the output of TiUP, pd-ctl, kubectl and an SQL client. Returns undefined if the text has none of
  * them. Truncated output gives a problem, and then nothing of the text is used.
  */
-export function readPasted(text: string): ImportResult {
+export function readPasted(text: string): InventoryResult {
   const whole = readWholeText(text);
   if (whole === undefined) return withinLineLimit(text, readLines);
   const gathered = whole.ok ? withPodsAndNodes(whole.result) : whole;
@@ -73,7 +73,7 @@ export function readPasted(text: string): ImportResult {
 }
 
 /** Reads a text that has only kubectl's JSON or YAML. Such a text may be long, so it is not split into lines. */
-function readWholeText(text: string): ImportResult {
+function readWholeText(text: string): InventoryResult {
   const head = text.slice(0, headLength);
   if (!isKubectlJson(head)) return namesPodOrNode(head) ? readWholeYaml(text) : undefined;
   const listing = listingOf(parseJsonValue(text) ?? null, 1);
@@ -81,13 +81,13 @@ function readWholeText(text: string): ImportResult {
 }
 
 /** Reads each recognized output, and then the remaining lines as a schema. */
-function readLines(text: string): ImportResult {
+function readLines(text: string): InventoryResult {
   const { lines, warnings } = withDistinctStores(linesOf(text));
   const blockParts: Inventory[] = [];
   const hasObjects = namesPodOrNode(text);
   // A table that lacks its header is of no known kind, but its first row may show what it was.
-  const firstUnknownRows: Line[] = [];
-  const remainingLines: Line[] = [];
+  const firstUnknownRows: TerminalLine[] = [];
+  const remainingLines: TerminalLine[] = [];
   // The command whose output comes next, and the database of the last `USE`.
   let [command, usedDatabase] = ['', ''];
   for (let lineIndex = 0; lineIndex < lines.length; ) {
@@ -141,7 +141,7 @@ function readLines(text: string): ImportResult {
  * Reads SQL that `readPasted` does not recognize as a schema, such as placement policies alone or a migration that
  * only changes rows. Returns undefined if the text is not SQL.
  */
-export function readOtherSql(path: string, text: string): ImportResult {
+export function readOtherSql(path: string, text: string): InventoryResult {
   // `anySql` says which SQL is accepted. A `.sql` file is always accepted, even if it has only queries or comments. Any
   // other file must have a statement that changes something.
   const anySql = /\.sql$/i.test(path) ? 'always' : 'changes';
@@ -183,13 +183,13 @@ function isTableSizes(columns: readonly string[]): boolean {
 }
 
 /** Reads table sizes. `readTableSizes` locates a problem by its row, which is converted here to a line of the text. */
-function readSizes({ rows }: Table): ImportResult {
+function readSizes({ rows }: PastedTable): InventoryResult {
   const result = readTableSizes(rows.map(({ cells }) => cells));
   return result?.ok === false ? importProblem(result.problem, rows[(result.line ?? 1) - 1]?.line) : result;
 }
 
 /** Reads the results of `SHOW CREATE`. They do not name the database, so it is taken from the command or the prompt. */
-function readStatements({ rows }: Table, command: string, usedDatabase: string): ImportResult {
+function readStatements({ rows }: PastedTable, command: string, usedDatabase: string): InventoryResult {
   const databaseMatch =
     /create\s+table\s+`?([^\s`.]+)`?\./i.exec(command) ?? /^(?:mysql|mariadb) \[([^\]()]+)\]>/i.exec(command);
   const database = databaseMatch?.[1] ?? (usedDatabase || undefined);
@@ -208,7 +208,7 @@ function readStatements({ rows }: Table, command: string, usedDatabase: string):
  * Reads the remaining lines as a schema. If the text also had recognized output (`hasOutput`), SQL that changes
  * something other than the schema is accepted too.
  */
-function readRest(remainingLines: readonly Line[], hasOutput: boolean): ImportResult {
+function readRest(remainingLines: readonly TerminalLine[], hasOutput: boolean): InventoryResult {
   if (!remainingLines.some(({ text }) => /(?:create|alter|drop|rename)(?:\s|$)/i.test(text)))
     return undefined;
   return readDdl(remainingLines, hasOutput ? { anySql: 'changes' } : {});

@@ -5,7 +5,7 @@ import { remembered } from '../../base/collections/remembered';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
-import { type Fleet, type Group, type Labels, nodeCount, processesOf, subgroupOf } from './fleet';
+import { type Fleet, type FleetGroup, type Labels, nodeCount, processesOf, subgroupOf } from './fleet';
 import { fleetWithOtherBytes } from './other-bytes';
 import { domainPath } from './tolerance';
 
@@ -37,7 +37,7 @@ export const placedFleetOf: (described: Description) => PlacedFleet = remembered
     // The label keys of the domains whose loss the cluster must survive.
     const { keys } = fleet.tolerance;
     if (keys.length === 0 || keys.some(isMachineLevel)) return { ...fleet, nodesWithAssumedDomain: [] };
-    const hasKnownDomain = ({ location }: Group) => domainPath(location, keys) !== undefined;
+    const hasKnownDomain = ({ location }: FleetGroup) => domainPath(location, keys) !== undefined;
     const groups = fleet.groups.filter(hasKnownDomain);
     const storeGroupsByDomain = groupBy(
       groups.filter((group) => processesOf(group, 'tikv').length > 0),
@@ -73,11 +73,11 @@ export const placedFleetOf: (described: Description) => PlacedFleet = remembered
  * Node. Otherwise the assumed location is not added to the store's labels, so PD does not see it.
  */
 function spreadOver(
-  group: Group,
+  group: FleetGroup,
   locations: readonly Labels[],
-  placedGroups: readonly Group[],
+  placedGroups: readonly FleetGroup[],
   setsLabels: boolean,
-): Group[] {
+): FleetGroup[] {
   const component = group.processes[0]?.component ?? 'tikv';
   const targets = locations.map((location) => {
     const groupsThere = placedGroups.filter((other) =>

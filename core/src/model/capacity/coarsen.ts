@@ -7,7 +7,7 @@ import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import type { CopyRule } from '../mean-shares/copy-rule';
-import { type Fleet, type Group, type Labels, pathOf } from './fleet';
+import { type Fleet, type FleetGroup, type Labels, pathOf } from './fleet';
 
 /**
  * Returns the fleet without its finest level, typically racks. Returns the fleet unchanged if a rule or an objective
@@ -26,11 +26,11 @@ export const coarsenedFleet = remembered((fleet: Fleet): Fleet => {
     rule.isolationLevel.toLowerCase() === finestKey ||
     parentDomains.some((siblings) => hasLargeDomain(siblings, finestKey, index, rule.count));
   if (rules.some(needsFinestLevel)) return fleet;
-  const kindOf = ({ kind, processes }: Group) =>
+  const kindOf = ({ kind, processes }: FleetGroup) =>
     `${kind} ${processes.map(({ labels }) => pathOf(withoutFinest(labels)))}`;
   const merged = parentDomains.flatMap((siblings) =>
     [...groupBy(siblings, kindOf).values()].map(
-      (alike): Group => ({
+      (alike): FleetGroup => ({
         ...alike[0],
         count: sum(alike.map(({ count }) => count)),
         merged: alike,
@@ -49,10 +49,15 @@ export const coarsenedFleet = remembered((fleet: Fleet): Fleet => {
  * domain fails. A domain counts as that large if it has more than 1 / (`copies` + 1) of the rule's stores, or of their
  * disk space.
  */
-function hasLargeDomain(groups: readonly Group[], key: string, ruleIndex: number, copies: number): boolean {
+function hasLargeDomain(
+  groups: readonly FleetGroup[],
+  key: string,
+  ruleIndex: number,
+  copies: number,
+): boolean {
   const domains = [...groupBy(groups, ({ location }) => location.get(key)).values()];
   return [false, true].some((byDisk) => {
-    const weightOf = ({ count, processes }: Group) =>
+    const weightOf = ({ count, processes }: FleetGroup) =>
       count *
       sum(
         processes.map(({ rules, diskWeight }) => (rules.includes(ruleIndex) ? (byDisk ? diskWeight : 1) : 0)),

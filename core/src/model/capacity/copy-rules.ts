@@ -1,7 +1,7 @@
 /** Simplifies a cluster's placement rules to what decides each store's share of the copies and the leaders. */
 
 import { matchesConstraints } from '../../engines/placement/label-constraint';
-import type { Rule } from '../../engines/placement/model/rule';
+import type { PdRule } from '../../engines/placement/model/rule';
 import { blankStore, type StoreLabel } from '../../engines/placement/model/store';
 import { defaultRules } from '../../engines/placement/rules/default-rules';
 import { isForTiflash } from '../description/classes';
@@ -10,7 +10,7 @@ import { type CopyRule, leaderPriorityByRole, mergedRules } from '../mean-shares
 import type { Component } from '../results/size-result';
 
 /** Returns the rule that places all copies on TiKV, or undefined if there are several. */
-export function onlyRuleOf(rules: readonly CopyRule[]): Rule | undefined {
+export function onlyRuleOf(rules: readonly CopyRule[]): PdRule | undefined {
   const tikvRules = rules.flatMap(({ component, merged }) => (component === 'tikv' ? merged : []));
   return tikvRules.length === 1 ? tikvRules[0] : undefined;
 }
@@ -25,7 +25,7 @@ export function copyRulesOf({
 }: Description): CopyRule[] {
   const tikvStores = stores.filter(({ node }) => node.role === 'tikv');
   // `unknownLabels` have their values only on the Kubernetes Nodes, so constraints on them cannot be evaluated.
-  const evaluableRule = (rule: Rule): Rule => ({
+  const evaluableRule = (rule: PdRule): PdRule => ({
     ...rule,
     labelConstraints: rule.labelConstraints.filter(({ key }) => !unknownLabels.includes(key)),
     // The description removes an isolation level that depends on such labels. Restore it from the original rule, which
@@ -34,9 +34,9 @@ export function copyRulesOf({
       openIsolation.find(({ groupId, id }) => groupId === rule.groupId && id === rule.id) ?? rule
     ).isolationLevel,
   });
-  const tikvRulesOf = (rules: readonly Rule[] = []) =>
+  const tikvRulesOf = (rules: readonly PdRule[] = []) =>
     rules.filter((rule) => !isForTiflash(rule)).map(evaluableRule);
-  const hasStore = ({ labelConstraints }: Rule) =>
+  const hasStore = ({ labelConstraints }: PdRule) =>
     tikvStores.some(({ store }) => matchesConstraints(store, labelConstraints));
   const pdDefaultRules = defaultRules(view.config.replication, false);
   const result = classes

@@ -8,7 +8,15 @@ import { sum } from '../../base/collections/sum';
 import { domainNameOfProcess } from '../../input/cluster/location';
 import type { RepairWay } from '../../input/formats/plan/plan';
 import { isAssumedDomain } from './assumed-domains';
-import { type Fleet, type Group, nodeCount, type Process, pathOf, processesOf, subgroupOf } from './fleet';
+import {
+  type Fleet,
+  type FleetGroup,
+  type FleetProcess,
+  nodeCount,
+  pathOf,
+  processesOf,
+  subgroupOf,
+} from './fleet';
 import {
   boundingLosses,
   isWorthBounding,
@@ -22,7 +30,7 @@ export interface SingleFailure {
   /** The domain in the syntax of `--fail`. Empty for a machine that is still to be bought, or a domain without a name. */
   readonly domain: string;
   /** The machines and processes that remain. */
-  readonly survivors: readonly Group[];
+  readonly survivors: readonly FleetGroup[];
   /** The label keys that identify the domain, coarse to fine. Undefined for a machine or a process. */
   readonly keys?: readonly string[];
 }
@@ -53,7 +61,7 @@ export function singleFailures(fleet: Fleet): SingleFailure[] {
   if (unit === 'nothing') return [];
   const kindInDomain = kindsInDomain(groups);
   // Machines at the application's location are a kind of their own, because the queries arrive there.
-  const kindOf = (group: Group) =>
+  const kindOf = (group: FleetGroup) =>
     kindInDomain(group) + (application && matchesLocation(group.location, application) ? ' near' : '');
   const domains = [...groupBy(groups, ({ location }) => domainPath(location, keys))].flatMap(
     ([domain, lost]) => (domain === undefined ? [] : [lost]),
@@ -79,9 +87,9 @@ export function singleFailures(fleet: Fleet): SingleFailure[] {
  * rack stay in its zone, so its loss can need more room than that of the zone.
  */
 function finerFailures(
-  groups: readonly Group[],
+  groups: readonly FleetGroup[],
   keys: readonly string[],
-  kindOf: (group: Group) => string,
+  kindOf: (group: FleetGroup) => string,
 ): SingleFailure[] {
   const parts = groups.flatMap((group) =>
     (group.merged ?? [group]).flatMap(({ location, count }) => {
@@ -113,13 +121,13 @@ function finerFailures(
 
 /** The loss of the first machine of a group, or of only one process on it. */
 interface UnitLoss extends WeighedLoss {
-  readonly parts: readonly [Group];
-  readonly only: Process | undefined;
+  readonly parts: readonly [FleetGroup];
+  readonly only: FleetProcess | undefined;
 }
 
 /** Returns the losses on a group. If `unit` is `process`, each process fails alone. Otherwise the whole machine fails. */
-function lossesOn(group: Group, unit: 'process' | 'machine'): UnitLoss[] {
-  const lossOf = (only?: Process): UnitLoss => ({
+function lossesOn(group: FleetGroup, unit: 'process' | 'machine'): UnitLoss[] {
+  const lossOf = (only?: FleetProcess): UnitLoss => ({
     parts: [group],
     only,
     bytes: tikvBytesOf(only ? [only] : group.processes),
@@ -147,7 +155,7 @@ function withoutBounded(fleet: Fleet, losses: readonly UnitLoss[]): readonly Uni
   return losses.filter((loss) => kept.has(loss));
 }
 
-function failureOf(groups: readonly Group[], { parts: [group], only }: UnitLoss): SingleFailure {
+function failureOf(groups: readonly FleetGroup[], { parts: [group], only }: UnitLoss): SingleFailure {
   const otherMachines = [
     ...groups.filter((other) => other !== group),
     ...subgroupOf(group, 1, group.count - 1),
@@ -170,10 +178,10 @@ function firstOfEachKind<Item>(items: readonly Item[], kindOf: (item: Item) => s
  * Returns a function that gives each group a key. Two groups have the same key if their machines are equal, and their
  * enclosing domains have equal contents on every level.
  */
-export function kindsInDomain(groups: readonly Group[]): (group: Group) => string {
+export function kindsInDomain(groups: readonly FleetGroup[]): (group: FleetGroup) => string {
   const kinds = new Map(groups.map((group) => [group, group.kind]));
   const idByContents = new Map<string, number>();
-  const visit = (enclosedGroups: readonly Group[], depth: number) => {
+  const visit = (enclosedGroups: readonly FleetGroup[], depth: number) => {
     for (const [labelValue, domainGroups] of groupBy(
       enclosedGroups,
       ({ location }) => [...location.values()][depth],

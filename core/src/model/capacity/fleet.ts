@@ -19,13 +19,13 @@ import type { Component } from '../results/size-result';
 import { roleOf, workloadComponentOf } from '../sizing/components';
 import { statedFillOf } from '../sizing/measured/stated-fill';
 import { copyRulesOf, rulesFor } from './copy-rules';
-import { type NodeWithHardware, type Pool, poolsOf } from './pools';
+import { type NodeWithHardware, poolsOf, type ResourcePool } from './pools';
 import { type Tolerance, toleranceOf } from './tolerance';
 
 /** Label values by key, coarse to fine. Keys are in lower case. */
 export type Labels = ReadonlyMap<string, string>;
 
-export interface Process {
+export interface FleetProcess {
   /** The index of the process on its machine. */
   readonly index: number;
   readonly component: Component;
@@ -41,28 +41,28 @@ export interface Process {
 }
 
 /** Equal machines in the same location. `processes` and `pools` describe one of them. */
-export interface Group {
+export interface FleetGroup {
   /** The number of machines. */
   readonly count: number;
   /** A key that is equal for machines with the same processes, hardware and rules, in any location. */
   readonly kind: string;
-  readonly processes: readonly Process[];
+  readonly processes: readonly FleetProcess[];
   /** The resources of a machine, such as its cores and disks, each with the processes that share it. */
-  readonly pools: readonly Pool[];
+  readonly pools: readonly ResourcePool[];
   /** True if the plan gives the hardware of these machines under `hosts`, instead of for the component. */
   readonly hasOwnHardware?: boolean;
   /** The location of the machines, as far as it is known. */
   readonly location: Labels;
   /** The groups that `coarsenedFleet` merged into this one. Their locations have one more level. */
-  readonly merged?: readonly Group[];
+  readonly merged?: readonly FleetGroup[];
   /** The nodes of each machine, by process index. Empty for machines that are still to be bought. */
   readonly machines: readonly (readonly Node[])[];
 }
 
 /** One store of a group of equal machines. It stands for the same store on each machine of the group. */
 export interface StoreOfGroup {
-  readonly group: Group;
-  readonly process: Process;
+  readonly group: FleetGroup;
+  readonly process: FleetProcess;
 }
 
 /**
@@ -74,7 +74,7 @@ export interface StoreWithCopies extends StoreOfGroup {
 }
 
 export interface Fleet {
-  readonly groups: readonly Group[];
+  readonly groups: readonly FleetGroup[];
   readonly rules: readonly CopyRule[];
   /** The failure that the plan requires the cluster to survive. */
   readonly tolerance: Tolerance;
@@ -129,10 +129,10 @@ export function fleetFor(described: Description, tolerance: Tolerance): Fleet {
     1;
   const groups = [...machinesByKey]
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([, equalMachines]): Group => {
+    .map(([, equalMachines]): FleetGroup => {
       const [firstMachine] = equalMachines;
       const processes = firstMachine.map(
-        (member, index): Process => ({
+        (member, index): FleetProcess => ({
           index,
           component: member.component,
           labels: labelsOf(labelKeys, member, false),
@@ -241,7 +241,12 @@ function labelReader(
  * Returns a part of a group, as a list of one group: `count` machines from index `start`, optionally with only some
  * processes. The list is empty if no machine or no process remains.
  */
-export function subgroupOf(group: Group, start: number, count: number, processes = group.processes): Group[] {
+export function subgroupOf(
+  group: FleetGroup,
+  start: number,
+  count: number,
+  processes = group.processes,
+): FleetGroup[] {
   if (count <= 0 || processes.length === 0) return [];
   const kind =
     processes.length === group.processes.length
@@ -251,7 +256,7 @@ export function subgroupOf(group: Group, start: number, count: number, processes
 }
 
 /** Returns the groups reduced to these nodes. A group is split if its machines keep different processes. */
-export function groupsWith(groups: readonly Group[], nodes: readonly Node[]): Group[] {
+export function groupsWith(groups: readonly FleetGroup[], nodes: readonly Node[]): FleetGroup[] {
   if (nodes.length === 0) return [];
   const ids = new Set(nodes.map(({ id }) => id));
   return groups.flatMap((group) => {
@@ -270,26 +275,29 @@ export function groupsWith(groups: readonly Group[], nodes: readonly Node[]): Gr
   });
 }
 
-export function processesOf({ processes }: Group, component: Component): Process[] {
+export function processesOf({ processes }: FleetGroup, component: Component): FleetProcess[] {
   return processes.filter((one) => one.component === component);
 }
 
 /** Returns the pool of disk space that a store uses. */
-export function diskPoolOf({ pools }: Group, { index }: Pick<Process, 'index'>): Pool | undefined {
+export function diskPoolOf(
+  { pools }: FleetGroup,
+  { index }: Pick<FleetProcess, 'index'>,
+): ResourcePool | undefined {
   return pools.find(({ resource, users }) => resource === 'disk-space' && users.includes(index));
 }
 
 /** Returns the size of a store's disk in bytes, or a typical size if it is unknown. */
-export function diskOf(group: Group, store: Process): number {
+export function diskOf(group: FleetGroup, store: FleetProcess): number {
   return diskPoolOf(group, store)?.capacity ?? store.diskWeight;
 }
 
 /** Returns the bytes on a store's disk that are not the data of any store. */
-export function foreignBytesOf(group: Group, store: Process): number {
+export function foreignBytesOf(group: FleetGroup, store: FleetProcess): number {
   return diskPoolOf(group, store)?.foreign ?? 0;
 }
 
-export function nodeCount(groups: readonly Group[], component: Component): number {
+export function nodeCount(groups: readonly FleetGroup[], component: Component): number {
   let total = 0;
   for (const { count, processes } of groups)
     for (const one of processes) if (one.component === component) total += count;
@@ -298,7 +306,7 @@ export function nodeCount(groups: readonly Group[], component: Component): numbe
 
 /** Returns how many stores on each machine of a group match any rule of `ruleSet`. `rules` are all rules of the fleet. */
 export function storesMatching(
-  { processes }: Group,
+  { processes }: FleetGroup,
   ruleSet: readonly CopyRule[],
   rules: readonly CopyRule[],
 ): number {

@@ -1,7 +1,7 @@
 /**
  * Checks whether a fleet has enough of every resource for a demand, with all nodes up and after each failure that the
  * plan must survive.
- * - `Situation`: the machines that serve, with each process's share of the data.
+ * - `ServingGroups`: the machines that serve, with each process's share of the data.
  * - `Load`: how much of one resource a component needs in one outlook.
  * - `Usage`: the fraction of a resource in use on a component's busiest node.
  */
@@ -20,14 +20,14 @@ import { hasWorkload } from '../sizing/subject';
 import type { Outlook } from '../sizing/work';
 import { coarsenedFleet } from './coarsen';
 import { isRebuilt, singleFailures } from './failures';
-import { type Fleet, type Group, nodeCount, type StoreWithCopies, storesMatching } from './fleet';
+import { type Fleet, type FleetGroup, nodeCount, type StoreWithCopies, storesMatching } from './fleet';
 import { leastNodes } from './least-nodes';
 import { displacesVoters } from './losses/displaced-voters';
 import { repairableData, repairWayOf } from './losses/repair-way';
 import { maxSkewOf, placedCopies, proportionalCopies } from './placed-copies';
 import { withLogsInCopies, withoutOwnLogs } from './places/raft-logs';
 import { sampledCopies } from './sampled-copies';
-import { type Situation, situationOf } from './shares';
+import { type ServingGroups, situationOf } from './shares';
 import { isBeyond, type Load, loadsOf, staysWithinLimits, type Usage, usagesBeyond, usagesOf } from './usage';
 
 /**
@@ -72,7 +72,7 @@ export const situationAllUp = remembered((fleet: Fleet) =>
 const afterFailures = remembered((fleet: Fleet) =>
   singleFailures(coarsenedFleet(fleet)).map((failure) => {
     const { survivors } = failure;
-    const situations = new Map<number, Situation>();
+    const situations = new Map<number, ServingGroups>();
     // The ways differ only in whether two copies may share a machine.
     const sharesMachines = survivors.some(({ processes }) => processes.length > 1);
     const situation = (way: RepairWay, { subject }: Demand) => {
@@ -184,7 +184,11 @@ function usageReader(
     fleet,
     loads.filter(({ work }) => work.resource === 'disk-space'),
   );
-  const firstTargets = (serving: readonly Group[], situation: Situation, failure?: string): Shortfall[] => {
+  const firstTargets = (
+    serving: readonly FleetGroup[],
+    situation: ServingGroups,
+    failure?: string,
+  ): Shortfall[] => {
     if (diskLoads.length === 0) return [];
     if (usagesIn === usagesBeyond && hasRoomInAnyBalance(fleet, serving, situation, diskLoads)) return [];
     const placed = placedSituation(fleet, serving, situation, demand, diskLoads);
@@ -235,7 +239,7 @@ export function situationBehind(
   outlook: Outlook,
   { failure, isFirstTarget }: Pick<Shortfall, 'failure' | 'isFirstTarget'>,
   way: RepairWay,
-): Situation {
+): ServingGroups {
   const after =
     failure === undefined ? undefined : afterFailures(fleet).findLast(({ domain }) => domain === failure);
   const situation = after?.situation(way, demand) ?? situationAllUp(fleet);
@@ -253,12 +257,12 @@ export function situationBehind(
  * Returns the situations for which the disks must have room: those after the repairs, and PD's balance of unequal disks.
  * A store needs its `room` in copies of the data, and its own Raft log besides.
  */
-export function repairSituations(fleet: Fleet, demand: Demand, outlook: Outlook): Situation[] {
+export function repairSituations(fleet: Fleet, demand: Demand, outlook: Outlook): ServingGroups[] {
   const diskLoads = diskLoadsOf(fleet, demand, outlook);
   const { groups } = coarsenedFleet(fleet);
   const way = repairWayOf(demand.subject);
   const withLogs = withoutOwnLogs(fleet, demand, outlook);
-  const placed = (serving: readonly Group[], situation: Situation) =>
+  const placed = (serving: readonly FleetGroup[], situation: ServingGroups) =>
     withLogs(placedSituation(fleet, serving, situation, demand, diskLoads));
   const repaired = judgedFailures(fleet, demand)
     .filter((failure) => isRebuilt(fleet, failure, way))
@@ -286,12 +290,12 @@ function diskLoadsOf(fleet: Fleet, { works }: Demand, outlook: Outlook): Load[] 
 /** Returns `situation`, which describes the `serving` groups, with the copies where PD puts them while disks have room. */
 function placedSituation(
   { rules }: Fleet,
-  serving: readonly Group[],
-  situation: Situation,
+  serving: readonly FleetGroup[],
+  situation: ServingGroups,
   { subject }: Demand,
   diskLoads: readonly Load[],
   needsSample = false,
-): Situation {
+): ServingGroups {
   const tikvLoad = diskLoads.find(({ work }) => work.component === 'tikv');
   const copyBytes = tikvLoad ? tikvLoad.amount / tikvLoad.work.copies : 0;
   const lowSpaceRatio = diskLimitsOf(subject).lowSpace;
@@ -302,8 +306,8 @@ function placedSituation(
 /** Returns true if unequal disks stay within their limits however PD balances them. This is far cheaper than balancing. */
 function hasRoomInAnyBalance(
   { rules }: Fleet,
-  serving: readonly Group[],
-  situation: Situation,
+  serving: readonly FleetGroup[],
+  situation: ServingGroups,
   diskLoads: readonly Load[],
 ): boolean {
   const proportional = proportionalCopies(serving, rules);
@@ -312,16 +316,18 @@ function hasRoomInAnyBalance(
 }
 
 /** Sets the `room` of each store, from which the use of its disk is computed, to the copies that it holds. */
-const withRoomFor = rememberedPair((stores: readonly StoreWithCopies[], situation: Situation): Situation => {
-  const storesByGroup = groupBy(stores, ({ group }) => group);
-  return situation.map(({ group, shares }) => ({
-    group,
-    shares: shares.map((share) => ({
-      ...share,
-      room: storesByGroup.get(group)?.find(({ process: store }) => store.index === share.index)?.held ?? 0,
-    })),
-  }));
-});
+const withRoomFor = rememberedPair(
+  (stores: readonly StoreWithCopies[], situation: ServingGroups): ServingGroups => {
+    const storesByGroup = groupBy(stores, ({ group }) => group);
+    return situation.map(({ group, shares }) => ({
+      group,
+      shares: shares.map((share) => ({
+        ...share,
+        room: storesByGroup.get(group)?.find(({ process: store }) => store.index === share.index)?.held ?? 0,
+      })),
+    }));
+  },
+);
 
 /**
  * Returns true if the component needs more nodes. `scalable` is like `use`, but ignores machines that are full even

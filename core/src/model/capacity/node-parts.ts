@@ -12,7 +12,7 @@ import type { Fleet } from './fleet';
 import { placedAllUp, repairSituations, situationAllUp, situationBehind, usagesAllUp } from './judge';
 import { hasUnequalDisks } from './limit/tikv-disks';
 import { withoutOwnLogs } from './places/raft-logs';
-import type { Situation } from './shares';
+import type { ServingGroups } from './shares';
 import { loadsOf, workFractionReader } from './usage';
 
 /** Returns each node's fraction of the work's amount in `month`, by node id. Each PD member has the whole amount. */
@@ -51,7 +51,7 @@ function extendToAllNodes<Value>({ groups }: Fleet, byId: Map<string, Value>): R
 }
 
 /** The room that a store needs. A value of 1 is one copy of all data. */
-export interface Room {
+export interface StoreNeed {
   /** The amount that the store holds with all nodes up. */
   readonly held: number;
   /** The amount that the worst of the plan's failures adds. */
@@ -59,7 +59,7 @@ export interface Room {
 }
 
 /** Returns the room that each store needs in `month`, by node id. */
-export function roomsOf(fleet: Fleet, demand: Demand, month: number): ReadonlyMap<string, Room> {
+export function roomsOf(fleet: Fleet, demand: Demand, month: number): ReadonlyMap<string, StoreNeed> {
   const { groups } = coarsenedFleet(fleet);
   // Two groups are of the same kind if they have equal machines in equal failure domains. The judge tries only one of
   // several equivalent failures, so each store gets the worst result for its kind.
@@ -73,7 +73,7 @@ export function roomsOf(fleet: Fleet, demand: Demand, month: number): ReadonlyMa
         const key = `${kindByLocation.get(group.location)} ${index}`;
         maxRoomByKind.set(key, Math.max(maxRoomByKind.get(key) ?? 0, room));
       }
-  const rooms = new Map<string, Room>();
+  const rooms = new Map<string, StoreNeed>();
   for (const { group, shares } of balancedSituation(fleet, demand, { month, end: 'mid' }))
     for (const { index, room: held } of shares) {
       const repair = (maxRoomByKind.get(`${kindByLocation.get(group.location)} ${index}`) ?? 0) - held;
@@ -87,7 +87,7 @@ export function roomsOf(fleet: Fleet, demand: Demand, month: number): ReadonlyMa
  * Returns the situation with all nodes up in which `room` is what a store holds. PD fills small disks first, but keeps
  * them at their limit until the large ones reach it too.
  */
-function balancedSituation(fleet: Fleet, demand: Demand, outlook: Outlook): Situation {
+function balancedSituation(fleet: Fleet, demand: Demand, outlook: Outlook): ServingGroups {
   const even = situationAllUp(fleet);
   if (!hasUnequalDisks(coarsenedFleet(fleet))) return even;
   const [least, most] = [usagesAllUp(fleet, demand, outlook), placedAllUp(fleet, demand, outlook, false)].map(

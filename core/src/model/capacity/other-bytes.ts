@@ -9,7 +9,7 @@ import { sum } from '../../base/collections/sum';
 import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
 import { measuredFillStep, type StoreDisk, storeDisks } from '../disks/account/store-disks';
-import type { Fleet, Group } from './fleet';
+import type { Fleet, FleetGroup } from './fleet';
 import { fleetOf } from './fleet';
 
 /**
@@ -57,10 +57,10 @@ export const fleetWithOtherBytes = remembered((described: Description): Fleet =>
 
 /** Returns the group with other bytes on its disks. PD balances by free space, so these bytes lower a store's weight. */
 function groupWithOtherBytes(
-  group: Group,
+  group: FleetGroup,
   otherBytesByProcess: readonly OtherBytes[],
   usableShare: number,
-): Group {
+): FleetGroup {
   const processes = group.processes.map((machineProcess) => {
     const remainingWeight =
       machineProcess.diskWeight - (otherBytesByProcess[machineProcess.index]?.otherBytes ?? 0) / usableShare;

@@ -5,7 +5,7 @@ import { remembered, rememberedPair } from '../../base/collections/remembered';
 import type { CopyRule } from '../mean-shares/copy-rule';
 import { spreadCopies } from '../mean-shares/spread';
 import { balancedBytes } from './balance';
-import type { Group, StoreOfGroup, StoreWithCopies } from './fleet';
+import type { FleetGroup, StoreOfGroup, StoreWithCopies } from './fleet';
 import { storesIn, totalCopiesOf } from './shares';
 
 /** What PD's region score depends on, apart from the disks. */
@@ -16,8 +16,9 @@ export interface ScoreInputs {
 }
 
 /** Returns the copies divided in proportion to the disks. The result is the same for any amount of data, so it is cached. */
-export const proportionalCopies = rememberedPair((groups: readonly Group[], rules: readonly CopyRule[]) =>
-  divideByWeight(storesIn(groups), rules, false),
+export const proportionalCopies = rememberedPair(
+  (groups: readonly FleetGroup[], rules: readonly CopyRule[]) =>
+    divideByWeight(storesIn(groups), rules, false),
 );
 
 /**
@@ -37,7 +38,7 @@ export const maxSkewOf = remembered((stores: readonly StoreOfGroup[]): number =>
  * pkg/schedule/checker/replica_strategy.go, SelectStoreToAdd.
  */
 export function placedCopies(
-  groups: readonly Group[],
+  groups: readonly FleetGroup[],
   rules: readonly CopyRule[],
   scoreInputs: ScoreInputs,
 ): readonly StoreWithCopies[] {
@@ -74,7 +75,7 @@ function balancedCopies(
  * `isolation-level` demands.
  */
 export const crowdedCopies = rememberedPair(
-  (groups: readonly Group[], rules: readonly CopyRule[]): readonly StoreWithCopies[] =>
+  (groups: readonly FleetGroup[], rules: readonly CopyRule[]): readonly StoreWithCopies[] =>
     divideByWeight(storesIn(groups), rules, true),
 );
 

@@ -11,7 +11,7 @@ import type { Resource } from '../results/resource';
 import { takesConnections } from '../sizing/connections';
 
 /** One resource that some processes of a machine share, in the unit of its `Work`. */
-export interface Pool {
+export interface ResourcePool {
   readonly resource: Resource;
   /** The size of the pool. Undefined if no file gives it. */
   readonly capacity: number | undefined;
@@ -39,8 +39,8 @@ export interface NodeWithHardware {
 }
 
 /** Returns the pools of the machine that runs these nodes. `observed` holds the plan's measurements. */
-export function poolsOf(nodes: readonly NodeWithHardware[], observed: Observed): Pool[] {
-  const pools = new Map<string, Pool>();
+export function poolsOf(nodes: readonly NodeWithHardware[], observed: Observed): ResourcePool[] {
+  const pools = new Map<string, ResourcePool>();
   // Adds the process at `index` to a pool. Processes with the same `key` share the pool. By default each has its own.
   const addUser = (index: number, resource: Resource, capacity?: number, key = `${index}`, foreign = 0) => {
     const users = [...(pools.get(`${resource} ${key}`)?.users ?? []), index];
@@ -103,9 +103,14 @@ function separateCpuPoolTest(
 }
 
 /** Returns the memory pools: one for the machine or for each Pod, and one for each process with its own limit. */
-function memoryPools(nodes: readonly NodeWithHardware[]): Pool[] {
+function memoryPools(nodes: readonly NodeWithHardware[]): ResourcePool[] {
   const idle = nodes.map(({ hardware }) => hardware?.memory?.idleBytes ?? 0);
-  const pool = (capacity: number | undefined, users: readonly number[], reserved = 0, foreign = 0): Pool => ({
+  const pool = (
+    capacity: number | undefined,
+    users: readonly number[],
+    reserved = 0,
+    foreign = 0,
+  ): ResourcePool => ({
     resource: 'memory',
     capacity,
     users,

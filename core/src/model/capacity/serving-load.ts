@@ -31,7 +31,7 @@ import { exceedsAnyLimit } from './judge';
 import { partlyRebuilt } from './losses/rebuilt-shares';
 import { repairWayOf, settingAgainstRepair } from './losses/repair-way';
 import { fleetWithOtherBytes } from './other-bytes';
-import { type Situation, situationOf } from './shares';
+import { type ServingGroups, situationOf } from './shares';
 import { isBeyond, type Load, loadsOf, type Usage, usagesOf } from './usage';
 
 const now: Outlook = { month: 0, end: 'mid' };
@@ -101,7 +101,7 @@ function situationWith(
   described: Description,
   serving: readonly Node[],
   rebuiltShareOf: (node: Node) => number,
-): Situation {
+): ServingGroups {
   const { groups, rules } = fleetWithOtherBytes(described);
   const servingGroups = groupsWith(groups, serving);
   const isServing = new Set(serving.map(({ id }) => id));
@@ -124,7 +124,7 @@ function situationWith(
 }
 
 const situationWithAllNodes = remembered(
-  (described: Description): Situation => situationWith(described, described.nodes, () => 0),
+  (described: Description): ServingGroups => situationWith(described, described.nodes, () => 0),
 );
 
 /** Returns `servingLoad` with all nodes up. */

@@ -5,9 +5,9 @@
 
 import type { RepairWay } from '../../input/formats/plan/plan';
 import type { CopyRule } from '../mean-shares/copy-rule';
-import { type Holding, spreadCopies, spreadLeaders } from '../mean-shares/spread';
+import { type CopiesByRule, spreadCopies, spreadLeaders } from '../mean-shares/spread';
 import type { Component } from '../results/size-result';
-import type { Group, Process, StoreOfGroup } from './fleet';
+import type { FleetGroup, FleetProcess, StoreOfGroup } from './fleet';
 
 /** The share of one process. Copies are counted so that 1 is one copy of all data. */
 export interface Share {
@@ -30,19 +30,19 @@ export interface Share {
 }
 
 /** The serving machines in groups of equal ones. Each group comes with the shares of its processes. */
-export type Situation = readonly {
-  readonly group: Group;
+export type ServingGroups = readonly {
+  readonly group: FleetGroup;
   readonly shares: readonly Share[];
   /** Set after a loss. The shares are then those of a complete repair, and `withinRoom` limits them. */
-  readonly repair?: Repair | undefined;
+  readonly repair?: RepairState | undefined;
 }[];
 
-export interface Repair {
+export interface RepairState {
   readonly way: RepairWay;
   /** The fill at which PD stops adding replicas to a disk. */
   readonly lowSpace: number;
   /** Returns the situation with all nodes up. */
-  readonly before: () => Situation;
+  readonly before: () => ServingGroups;
 }
 
 /**
@@ -51,10 +51,10 @@ export interface Repair {
  */
 export function situationOf(
   rules: readonly CopyRule[],
-  serving: readonly Group[],
-  repair?: Repair,
-  away: readonly Group[] = [],
-): Situation {
+  serving: readonly FleetGroup[],
+  repair?: RepairState,
+  away: readonly FleetGroup[] = [],
+): ServingGroups {
   const servingStores = storesIn(serving);
   const stores = [...servingStores, ...storesIn(away)];
   // `isCrowded` means that space is short, so PD keeps copies apart only as far as `isolation-level` demands.
@@ -94,12 +94,12 @@ export function situationOf(
 }
 
 /** Returns true for a TiKV, and for any other process on which a placement rule may put copies. */
-function mayHoldCopies({ component, rules }: Process): boolean {
+function mayHoldCopies({ component, rules }: FleetProcess): boolean {
   return component === 'tikv' || rules.length > 0;
 }
 
 /** Returns the processes of these machines that can hold copies. */
-export function storesIn(groups: readonly Group[]): StoreOfGroup[] {
+export function storesIn(groups: readonly FleetGroup[]): StoreOfGroup[] {
   const stores: StoreOfGroup[] = [];
   for (const group of groups)
     for (const machineProcess of group.processes)
@@ -108,7 +108,7 @@ export function storesIn(groups: readonly Group[]): StoreOfGroup[] {
 }
 
 /** Returns the copies that a store holds under all rules together. */
-export function totalCopiesOf(holding: Holding | undefined): number {
+export function totalCopiesOf(holding: CopiesByRule | undefined): number {
   let total = 0;
   for (const copies of holding?.values() ?? []) total += copies;
   return total;

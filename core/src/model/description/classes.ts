@@ -6,7 +6,7 @@
 import { sum } from '../../base/collections/sum';
 import type { RuleView } from '../../engines/placement/model/cluster-view';
 import type { Config } from '../../engines/placement/model/config';
-import type { Rule } from '../../engines/placement/model/rule';
+import type { PdRule } from '../../engines/placement/model/rule';
 import type { KeyRange } from '../../engines/placement/ranges';
 import { defaultRules } from '../../engines/placement/rules/default-rules';
 import type { RuleSet } from '../../engines/placement/rules/rule-set';
@@ -18,7 +18,7 @@ import { type DescribedTable, firstTableId } from './tables';
 export interface DataClass {
   /** The policies or rule groups that distinguish this class. Empty for the main class. */
   readonly names: readonly string[];
-  readonly rules: readonly Rule[];
+  readonly rules: readonly PdRule[];
   /** One key range under these rules. There may be others. */
   readonly range: KeyRange;
   /** The class's fraction of all data, from 0 to 1. */
@@ -41,7 +41,7 @@ const smallTableBytes = 96 * 2 ** 20;
 /** A class whose ranges are still being collected. `startKeys` has the start of each range. */
 interface ClassDraft {
   readonly names: Set<string>;
-  readonly rules: readonly Rule[];
+  readonly rules: readonly PdRule[];
   readonly range: KeyRange;
   readonly startKeys: string[];
 }
@@ -118,7 +118,7 @@ function sharesByBytes(groups: TableGroups, dataBytes: number): readonly number[
 /** Returns the index of the class that a table belongs to. `tableIndex` is the table's position in the plan. */
 export function classOfTable(classes: readonly DataClass[], view: RuleView, tableIndex: number): number {
   const { startKey, endKey } = tableRange(firstTableId + tableIndex);
-  const keyOf = (rules: readonly Rule[]) => JSON.stringify(rules.map(placementFieldsOf));
+  const keyOf = (rules: readonly PdRule[]) => JSON.stringify(rules.map(placementFieldsOf));
   const key = keyOf(view.rulesFor(startKey, endKey));
   return Math.max(
     0,
@@ -134,7 +134,7 @@ function placementFieldsOf({
   labelConstraints,
   locationLabels,
   isolationLevel,
-}: Rule) {
+}: PdRule) {
   return [role, isWitness, count, labelConstraints, locationLabels, isolationLevel];
 }
 
@@ -142,7 +142,7 @@ function placementFieldsOf({
  * Returns the names that users know these rules by: the placement policy, or else the rule group. PD's default rules
  * have none.
  */
-function namesOf(rules: readonly Rule[], placement: Placement | undefined): readonly string[] {
+function namesOf(rules: readonly PdRule[], placement: Placement | undefined): readonly string[] {
   const policies = new Set(placement?.policies.map(({ name }) => name));
   return rules.flatMap(({ groupId, id }) => {
     if (groupId === 'pd') return id === 'default' || id === 'witness' ? [] : [`pd/${id}`];
@@ -152,19 +152,19 @@ function namesOf(rules: readonly Rule[], placement: Placement | undefined): read
 }
 
 /** Returns true if a rule places copies on TiFlash. These learners do not vote, and cannot restore lost data. */
-export function isForTiflash({ labelConstraints }: Rule): boolean {
+export function isForTiflash({ labelConstraints }: PdRule): boolean {
   return labelConstraints.some(
     ({ key, op, values }) => key === 'engine' && op === 'in' && !values.includes('tikv'),
   );
 }
 
 /** Returns the number of voting copies of a Region under these rules. */
-export function voterCount(rules: readonly Rule[]): number {
+export function voterCount(rules: readonly PdRule[]): number {
   return rules.reduce((sum, { role, count }) => (role === 'learner' ? sum : sum + count), 0);
 }
 
 /** Returns the number of copies of a Region that these rules put on TiKV, including learners. */
-export function tikvCopies(rules: readonly Rule[]): number {
+export function tikvCopies(rules: readonly PdRule[]): number {
   return rules.reduce((sum, rule) => (isForTiflash(rule) ? sum : sum + rule.count), 0);
 }
 

@@ -7,7 +7,7 @@ import { type DataClass, tikvCopies } from './classes';
 import type { Standings } from './facts';
 
 /** The counts of a list of stores that has clearly fewer replicas on TiKV than its Regions need. */
-export interface Shortfall {
+export interface MissingCopies {
   readonly regions: number;
   /** The replicas that the stores hold. */
   readonly held: number;
@@ -50,7 +50,7 @@ export function countedCopies(cluster: Cluster): number | undefined {
 }
 
 /** Returns the counts of a whole list of stores, if they lack more than 2 % and more than 20 of the replicas. */
-function countsBelow(cluster: Cluster, each: number): Omit<Shortfall, 'isCertain'> | undefined {
+function countsBelow(cluster: Cluster, each: number): Omit<MissingCopies, 'isCertain'> | undefined {
   const stores = dumpedTikv(asDeployed(cluster));
   if (stores.some(({ regions }) => regions === undefined)) return undefined;
   const held = sum(stores.map(({ regions = 0 }) => regions));
@@ -77,7 +77,7 @@ export function shortfallOf(
   cluster: Cluster,
   classes: readonly DataClass[],
   standings: Standings,
-): Shortfall | undefined {
+): MissingCopies | undefined {
   const counts = classes.map(({ rules }) => tikvCopies(rules)).filter((count) => count > 0);
   // A rule that only a file has may not be in force yet, so PD's own setting counts too.
   if (standings.replicas === 'measured' && standings.rules !== 'measured')
@@ -88,7 +88,11 @@ export function shortfallOf(
 }
 
 /** Returns the mean number of copies, if the counts show well enough where the Regions are. */
-function locatedCopies(cluster: Cluster, standings: Standings, shortfall?: Shortfall): number | undefined {
+function locatedCopies(
+  cluster: Cluster,
+  standings: Standings,
+  shortfall?: MissingCopies,
+): number | undefined {
   const stores = dumpedTikv(cluster);
   if (standings.replicas === 'unknown') {
     const count = countedCopies(cluster);
@@ -108,7 +112,7 @@ function locatedCopies(cluster: Cluster, standings: Standings, shortfall?: Short
 export function fewCopiesOf(
   cluster: Cluster,
   standings: Standings,
-  shortfall: Shortfall | undefined,
+  shortfall: MissingCopies | undefined,
 ): FewCopies | undefined {
   const count = locatedCopies(cluster, standings, shortfall);
   if (count === undefined) return undefined;

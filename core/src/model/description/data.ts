@@ -8,7 +8,7 @@ import { sum } from '../../base/collections/sum';
 import { typicalFill } from '../../base/facts/assumed-fill';
 import { maxIsolatedCopies } from '../../engines/placement/filter/isolation';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
-import type { Rule } from '../../engines/placement/model/rule';
+import type { PdRule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
 import type { Role } from '../../input/cluster/cluster';
 import { instancesOf } from '../sizing/components';
@@ -118,7 +118,7 @@ export function copiesOf(
   storeCount = Number.POSITIVE_INFINITY,
   labelledStores: readonly Store[] = [],
 ): number {
-  const withAllowedCount = (rule: Rule): Rule => {
+  const withAllowedCount = (rule: PdRule): PdRule => {
     const matching = labelledStores.filter((store) => matchesConstraints(store, rule.labelConstraints));
     return matching.length === 0
       ? rule

@@ -7,7 +7,7 @@ import { type Message, message } from '../../base/messages/message';
 import { booleanOf } from '../../base/text/tree/scalar';
 import { asMap } from '../../base/text/tree/walk';
 import { type ClusterView, clusterView, noRules } from '../../engines/placement/model/cluster-view';
-import type { Rule } from '../../engines/placement/model/rule';
+import type { PdRule } from '../../engines/placement/model/rule';
 import { profileOf } from '../../engines/placement/profile';
 import { ruleView } from '../../engines/placement/rules/rule-list';
 import type { RuleSet } from '../../engines/placement/rules/rule-set';
@@ -31,7 +31,7 @@ import { tableBytes } from '../sizing/tables/bytes';
 import { logicalData } from '../sizing/workload';
 import { classesOf, type DataClass } from './classes';
 import { type ColocatedBytes, colocatedBytesOf, withColocatedBytes } from './colocated';
-import { type FewCopies, fewCopiesOf, type Shortfall, shortfallOf } from './counted-copies';
+import { type FewCopies, fewCopiesOf, type MissingCopies, shortfallOf } from './counted-copies';
 import { copiesOf, type Data, dataOf, tiflashCopiesOf } from './data';
 import { type Standings, standingsOf } from './facts';
 import { hardwareOf, type NodeHardware } from './hardware';
@@ -91,7 +91,7 @@ export interface Description {
    * The rules whose isolation level cannot be checked, because it depends on `unknownLabels`. They are listed here
    * unchanged. Everywhere else in the description, their isolation level is removed.
    */
-  readonly openIsolation: readonly Rule[];
+  readonly openIsolation: readonly PdRule[];
   /** PD's settings, stores and rules, in the form that the model of PD's scheduling reads. */
   readonly view: ClusterView;
   /** The stores in file order. */
@@ -124,7 +124,7 @@ export interface Description {
   readonly regions: RegionSource | undefined;
   readonly fewCopies: FewCopies | undefined;
   /** Set if the list of stores shows that replicas are missing. */
-  readonly shortfall: Shortfall | undefined;
+  readonly shortfall: MissingCopies | undefined;
   readonly raftstore: RaftstoreSettings;
   /** How long TiDB retries and waits for a request. */
   readonly requests: Requests;

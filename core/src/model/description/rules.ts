@@ -4,9 +4,9 @@
  */
 
 import { groupBy } from '../../base/collections/maps';
-import { type Arguments, type Message, message, type Template } from '../../base/messages/message';
+import { type Message, type MessageArguments, message, type Template } from '../../base/messages/message';
 import type { Config } from '../../engines/placement/model/config';
-import type { Rule, RuleGroup } from '../../engines/placement/model/rule';
+import type { PdRule, RuleGroup } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
 import {
   type BatchStep,
@@ -16,7 +16,7 @@ import {
 } from '../../engines/placement/rules/change';
 import { defaultRules, tiflashGroup, tiflashRule } from '../../engines/placement/rules/default-rules';
 import { type RuleSet, ruleSet } from '../../engines/placement/rules/rule-set';
-import type { RuleContext } from '../../engines/placement/rules/validate';
+import type { RuleValidationContext } from '../../engines/placement/rules/validate';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { PlacementPolicy, RuleFile } from '../../input/cluster/placement';
 import { messages } from './messages';
@@ -140,7 +140,7 @@ function changesOf(file: RuleFile): readonly RuleChange[] {
   }
 }
 
-function bundlesOf(rules: readonly Rule[], groups: readonly RuleGroup[]): readonly RuleBundle[] {
+function bundlesOf(rules: readonly PdRule[], groups: readonly RuleGroup[]): readonly RuleBundle[] {
   const ids = new Set([...groups.map(({ id }) => id), ...rules.map(({ groupId }) => groupId)]);
   return [...ids].map((id) => ({
     ...(groups.find((group) => group.id === id) ?? defaultGroup(id)),
@@ -159,7 +159,7 @@ function defaultGroup(id: string): RuleGroup {
 class RuleSetBuilder {
   private set: RuleSet | undefined;
   private readonly assumptions: Message[] = [];
-  private readonly context: RuleContext;
+  private readonly context: RuleValidationContext;
 
   constructor(private readonly config: Config) {
     const defaultSet = ruleSet(defaultRules(config.replication, config.schedule.enableWitness), []);
@@ -209,7 +209,7 @@ class RuleSetBuilder {
     if (names.length > 0) this.assume(messages.tiflash, { names: names.join(', ') });
   }
 
-  assume(template: Template, args: Arguments): void {
+  assume(template: Template, args: MessageArguments): void {
     this.assumptions.push(message(template, args));
   }
 

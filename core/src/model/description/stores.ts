@@ -8,7 +8,12 @@ import { remembered } from '../../base/collections/remembered';
 import { type Message, message } from '../../base/messages/message';
 import { mib } from '../../base/units/factors';
 import { printBytes } from '../../base/units/print';
-import { blankStore, type NodeState, type Store, type StoreLabel } from '../../engines/placement/model/store';
+import {
+  blankStore,
+  type Store,
+  type StoreLabel,
+  type StoreLifeStage,
+} from '../../engines/placement/model/store';
 import { engineKey, engineRoleKey, strictMismatches } from '../../engines/placement/store/label';
 import { disconnectedAfterMs } from '../../engines/placement/store/state';
 import { heartbeatsOf, shownStateOf } from '../../input/cluster/as-running';
@@ -302,8 +307,8 @@ function dumpedStoreFigures(
   };
 }
 
-/** PD has two sets of store states. This maps those that pd-ctl prints to PD's internal `NodeState`. */
-const nodeStates: Readonly<Record<RunningStoreState, NodeState>> = {
+/** PD has two sets of store states. This maps those that pd-ctl prints to PD's internal `StoreLifeStage`. */
+const nodeStates: Readonly<Record<RunningStoreState, StoreLifeStage>> = {
   Up: 'Serving',
   Disconnected: 'Serving',
   Down: 'Serving',
@@ -316,7 +321,7 @@ const nodeStates: Readonly<Record<RunningStoreState, NodeState>> = {
  * that is both down and being removed. The exception is a store that is Offline in pasted command output, but not in
  * the dump.
  */
-function nodeStateOf(state: RunningStoreState, running: RunningStore | undefined): NodeState {
+function nodeStateOf(state: RunningStoreState, running: RunningStore | undefined): StoreLifeStage {
   if (running === undefined || (state === 'Offline' && running.state !== state)) return nodeStates[state];
   return running.status.nodeState ?? nodeStates[running.state ?? state];
 }

@@ -5,7 +5,7 @@ import { lastAttachments } from '../../input/cluster/attachments';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { DatabasePolicy, PlacementPolicy } from '../../input/cluster/placement';
 import { tableMatcher } from '../../input/cluster/table-names';
-import type { Plan, Table } from '../../input/formats/plan/plan';
+import type { Plan, PlannedTable } from '../../input/formats/plan/plan';
 import { messages } from './messages';
 import { databasePoliciesOf, isOnlyOnKnownDatabases, ownPolicyTest } from './placement/database-policies';
 import { statedReplicas, type TiflashSetting, tiflashSettingOf } from './tiflash/replicas';
@@ -32,7 +32,7 @@ export interface DescribedTable extends TiflashSetting {
 export const placeholderTable = { name: 'analytics', rowBytes: 1000 };
 
 /** Returns whether a table of the plan is the placeholder that a form has written. */
-export function isPlaceholder({ name, row }: Table): boolean {
+export function isPlaceholder({ name, row }: PlannedTable): boolean {
   return name?.value === placeholderTable.name && row?.value.mid === placeholderTable.rowBytes;
 }
 
@@ -46,7 +46,7 @@ export const firstTableId = 1_000_000;
 export function tablesOf(
   cluster: Cluster,
   plan: Plan | undefined,
-  bytesOf: (table: Table) => number | undefined,
+  bytesOf: (table: PlannedTable) => number | undefined,
 ): readonly DescribedTable[] {
   const databases = databasePoliciesOf(cluster, plan);
   const policies = withInheritingTables(cluster, databases).filter(({ rules }) => rules.length > 0);

@@ -6,7 +6,7 @@
 import { type Message, message, tr } from '../../base/messages/message';
 import { type Isolation, isolationIndexOf } from '../../engines/placement/location';
 import type { Config } from '../../engines/placement/model/config';
-import type { Rule } from '../../engines/placement/model/rule';
+import type { PdRule } from '../../engines/placement/model/rule';
 import { defaultRules } from '../../engines/placement/rules/default-rules';
 import { type RuleSet, ruleSet } from '../../engines/placement/rules/rule-set';
 import type { Cluster } from '../../input/cluster/cluster';
@@ -78,7 +78,7 @@ export interface KnownIsolation {
   readonly config: Config;
   readonly rules: RuleSet | undefined;
   /** The original form of the rules whose isolation level was removed. */
-  readonly openIsolation: readonly Rule[];
+  readonly openIsolation: readonly PdRule[];
 }
 
 export function knownIsolation(

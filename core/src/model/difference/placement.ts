@@ -1,7 +1,7 @@
 /** Finds the placement policies and rules that differ between two clusters. */
 
 import type { Place } from '../../base/text/tree/node';
-import type { Rule } from '../../engines/placement/model/rule';
+import type { PdRule } from '../../engines/placement/model/rule';
 import { lastAttachments } from '../../input/cluster/attachments';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Attachment, PlacementPolicy, PolicyTarget, RuleFile } from '../../input/cluster/placement';
@@ -21,7 +21,7 @@ export interface PlacementChanges {
   readonly attached: readonly PolicyAssignment[];
   /** The rule files that contain a new or changed rule or group. */
   readonly ruleFiles: readonly RuleFile[];
-  readonly droppedRules: readonly Rule[];
+  readonly droppedRules: readonly PdRule[];
 }
 
 export function placementChanges(before: Cluster, after: Cluster): PlacementChanges {

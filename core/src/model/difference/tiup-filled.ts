@@ -11,7 +11,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { decodeUntyped } from '../../input/formats/tiup/decode';
 import { platformName, type TiupFieldValues } from '../../input/formats/tiup/effective';
 import { topologyOf } from '../../input/formats/tiup/of-cluster';
-import type { Field } from '../../input/schemas/tiup/field';
+import type { TopologyField } from '../../input/schemas/tiup/field';
 import { defaultAlertmanagerPort, defaultNgPort } from '../../input/schemas/tiup/monitoring-sections';
 
 /** A section or an instance in one of the two files: its values with defaults, and its YAML node. */
@@ -63,7 +63,7 @@ export function hasSameCommitTs(old: YamlNode | undefined, now: YamlNode | undef
 }
 
 /** Returns a list or a map as TiUP stores it, or undefined if it is empty. */
-export function storedCollection({ type }: Field, node: YamlNode | undefined): Json | undefined {
+export function storedCollection({ type }: TopologyField, node: YamlNode | undefined): Json | undefined {
   const value = decodeUntyped(node);
   if (typeof value !== 'object' || value === null) return value ?? undefined;
   const hasFixedFields = type === 'resource-control' || type === 'remote-config';

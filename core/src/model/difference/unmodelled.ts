@@ -4,7 +4,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { differingVariables } from '../../input/cluster/variables';
 import { enclosingMapKey } from '../../input/schemas/changes/settings';
 import { configComponents } from '../../input/schemas/config/catalogue';
-import type { Effect } from '../../input/schemas/effects/effect';
+import type { SettingEffect } from '../../input/schemas/effects/effect';
 import { effectOf } from '../../input/schemas/effects/table';
 import { type InstancePair, settingChanges } from './settings';
 
@@ -32,6 +32,6 @@ export function unmodelledSettings(before: Cluster, after: Cluster): string[] {
   return [...new Set([...keys, ...variables])];
 }
 
-function isCounted({ counted, uncounted }: Effect): boolean {
+function isCounted({ counted, uncounted }: SettingEffect): boolean {
   return counted.length > 0 && uncounted === undefined;
 }

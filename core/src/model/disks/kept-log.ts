@@ -3,7 +3,7 @@
 import { compressedShare, fastCodecLoss } from '../../base/facts/compression';
 import { physicalSheetOf } from '../description/data';
 import type { Description } from '../description/describe';
-import type { End } from '../sizing/intervals';
+import type { IntervalEnd } from '../sizing/intervals';
 import { typicalStoreSettings } from '../sizing/typical-settings';
 
 /** What decides the size of a kept log. */
@@ -31,7 +31,7 @@ export const longestOutageMinutes = 90 * 24 * 60;
 const rewriteBatchBytes = 128 * 1024;
 
 /** Returns the rule for a cluster's TiKV. `end` selects the estimate of the compression. */
-export function logRuleOf(described: Description, end: End = 'mid'): LogRule {
+export function logRuleOf(described: Description, end: IntervalEnd = 'mid'): LogRule {
   const { logGcBytesLimit: maxBytes, logGcCountLimit: maxEntries } = described.raftstore;
   return { maxBytes, maxEntries, diskPerByte: logDiskPerByte(described, end) };
 }
@@ -41,9 +41,9 @@ export function logRuleOf(described: Description, end: End = 'mid'): LogRule {
  * `batch-compression-threshold`, unless that is 0, and the lower levels of the older RocksDB for the log use it too.
  * Source: tikv/raft-engine src/log_batch.rs, finish_populate.
  */
-function logDiskPerByte({ demand }: Description, end: End): number {
+function logDiskPerByte({ demand }: Description, end: IntervalEnd): number {
   const sheet = physicalSheetOf(demand);
-  const figure = (name: string, at: End = 'mid') => sheet.value(name)?.[at] ?? 0;
+  const figure = (name: string, at: IntervalEnd = 'mid') => sheet.value(name)?.[at] ?? 0;
   const threshold = typicalStoreSettings(demand.subject.cluster).amount(
     'raft-engine.batch-compression-threshold',
   );

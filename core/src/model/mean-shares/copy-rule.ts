@@ -2,11 +2,11 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import type { Rule, RuleRole } from '../../engines/placement/model/rule';
+import type { PdRule, RuleRole } from '../../engines/placement/model/rule';
 
 /** A rule for some copies of one class of data. */
 export interface CopyRule
-  extends Pick<Rule, 'count' | 'labelConstraints' | 'locationLabels' | 'isolationLevel'> {
+  extends Pick<PdRule, 'count' | 'labelConstraints' | 'locationLabels' | 'isolationLevel'> {
   readonly component: 'tikv' | 'tiflash';
   /** The index of the class. Rules with the same index place the same data. */
   readonly dataClass: number;
@@ -15,7 +15,7 @@ export interface CopyRule
   /** The priority for holding leaders: the live stores with the lowest number lead the Regions. Infinite for learners. */
   readonly leaderPriority: number;
   /** PD's rules that were merged into this one. */
-  readonly merged: readonly Rule[];
+  readonly merged: readonly PdRule[];
 }
 
 export const leaderPriorityByRole: Readonly<Record<RuleRole, number>> = {
@@ -30,7 +30,7 @@ export const leaderPriorityByRole: Readonly<Record<RuleRole, number>> = {
  * store holds only one copy of a Region.
  */
 export function mergedRules(
-  rules: readonly Rule[],
+  rules: readonly PdRule[],
   data: Pick<CopyRule, 'component' | 'dataClass' | 'share'>,
 ): CopyRule[] {
   const rulesByConstraints = groupBy(rules, ({ labelConstraints }) => JSON.stringify(labelConstraints));

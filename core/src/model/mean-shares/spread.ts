@@ -24,7 +24,7 @@ export interface EqualStores {
 }
 
 /** What one store holds, by rule. */
-export type Holding = Map<CopyRule, number>;
+export type CopiesByRule = Map<CopyRule, number>;
 
 export interface SpreadOptions {
   /** True to divide in proportion to the disks, as PD does for full stores. False for equal amounts, as for empty stores. */
@@ -40,7 +40,7 @@ export interface SpreadOptions {
 /** A store with the copies assigned so far. `held` is the sum of `holding`, and `weight` is its relative size. */
 interface Leaf extends EqualStores {
   readonly weight: number;
-  readonly holding: Holding;
+  readonly holding: CopiesByRule;
   held: number;
   /** The fraction of the Regions of which the store can still take a copy. */
   room: number;
@@ -73,7 +73,7 @@ export function spreadCopies(
   stores: readonly EqualStores[],
   rules: readonly CopyRule[],
   options: SpreadOptions,
-): Holding[] {
+): CopiesByRule[] {
   const leaves = stores.map(
     ({ group, process: store }, index): Leaf => ({
       group,
@@ -117,7 +117,7 @@ function placeRule(rule: CopyRule, leaves: readonly Leaf[], options: SpreadOptio
 }
 
 /** Returns the fraction of a rule's Regions of which a store holds no copy under the rules that were placed before it. */
-function roomFor(rule: CopyRule, holding: Holding): number {
+function roomFor(rule: CopyRule, holding: CopiesByRule): number {
   let room = 1;
   for (const [earlier, copies] of holding) {
     if (earlier === rule) break;
@@ -303,7 +303,7 @@ function withoutSaturated(
  */
 export function spreadLeaders(
   stores: readonly EqualStores[],
-  holdings: readonly Holding[],
+  holdings: readonly CopiesByRule[],
   rules: readonly CopyRule[],
 ): number[] {
   const rulesThatMayLead = rules.filter(

@@ -17,7 +17,7 @@ export interface CutSide {
 export type Cut = readonly [CutSide, CutSide];
 
 /** The sites, divided further wherever a cut separates the nodes of one site. Such a site or part is a *place*. */
-export interface Places extends Sites {
+export interface CutPlaces extends Sites {
   /** Returns true if packets pass between two places. */
   readonly reaches: (one: Site, other: Site) => boolean;
   /** Returns a text that is the same for the places that are on the same sides of all cuts. */
@@ -41,7 +41,7 @@ export function placesOf(
   { sites, facts }: Network,
   cuts: readonly Cut[],
   standing: 'likely' | 'proven',
-): Places {
+): CutPlaces {
   // A signature has one character for each cut: `0` or `1` for its sides, and `-` for neither.
   const signatureOf = (site: Site, id = '') =>
     cuts
@@ -90,7 +90,7 @@ export function placesOf(
 }
 
 /** Returns true if a cut separates the stores of one site. */
-export function dividesStores({ facts }: Network, places: Places): boolean {
+export function dividesStores({ facts }: Network, places: CutPlaces): boolean {
   return facts.nodes.some(
     (node) => node.role === 'tikv' && places.of(node).some(({ part }) => part !== undefined),
   );

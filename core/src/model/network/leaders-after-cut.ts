@@ -3,7 +3,7 @@
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { majority } from '../../base/facts/majority';
-import { dividesStores, type Places } from './cuts';
+import { type CutPlaces, dividesStores } from './cuts';
 import type { Network } from './network';
 import { type PlacedClass, type PlacedData, regionsOfClass } from './placed-data';
 import { type RegionPlace, regionPlacesOf } from './region-places';
@@ -19,7 +19,7 @@ export interface PdSeat {
 }
 
 /** Returns the PD members that are up, once for each place at which they may be. */
-export function pdSeatsOf({ facts }: Network, places: Places): PdSeat[] {
+export function pdSeatsOf({ facts }: Network, places: CutPlaces): PdSeat[] {
   const members = facts.nodes.filter(({ role }) => role === 'pd');
   if (members.length === 0) return places.all.map((place) => ({ id: undefined, place, canLead: true }));
   const up = members.flatMap((node) => (node.isDown ? [] : { id: node.id, own: places.of(node) }));
@@ -46,7 +46,11 @@ export interface ElectedData extends Elected {
 }
 
 /** Returns the Regions of each class after the elections. Without `data`, the mean shares stand for all of them. */
-export function dataAfterCuts(network: Network, places: Places, data: PlacedData | undefined): ElectedData {
+export function dataAfterCuts(
+  network: Network,
+  places: CutPlaces,
+  data: PlacedData | undefined,
+): ElectedData {
   const leadersOf = (some: readonly RegionPlace[]) => [...new Set(some.map(({ leader }) => leader))];
   if (data === undefined) {
     const mean = meanRegionsAfterCuts(network, places);
@@ -65,13 +69,13 @@ export function dataAfterCuts(network: Network, places: Places, data: PlacedData
 }
 
 /** Returns the Regions from which the mean waits and the traffic come, after the elections. */
-export function meanRegionsAfterCuts(network: Network, places: Places): Elected {
+export function meanRegionsAfterCuts(network: Network, places: CutPlaces): Elected {
   const before = dividesStores(network, places) ? regionPlacesOf(network.facts, places) : network.regions;
   return elected(before, places);
 }
 
 /** A leader that still reaches a majority stays, because pre-vote keeps the follower behind the cut from disturbing it. */
-function elected(before: readonly RegionPlace[], places: Places): Elected {
+function elected(before: readonly RegionPlace[], places: CutPlaces): Elected {
   const canLead = ({ leader, followers, confirmations }: RegionPlace) =>
     followers.filter(({ site, isVoter }) => isVoter && places.reaches(leader, site)).length >= confirmations;
   let offline = 0;

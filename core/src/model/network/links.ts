@@ -42,7 +42,7 @@ export interface UnusedEntry {
 }
 
 /** One end of a link. `sites` is empty if no site has that name. */
-export interface End {
+export interface LinkEnd {
   readonly name: string;
   readonly sites: readonly Site[];
 }
@@ -52,7 +52,7 @@ export interface Links {
   readonly all: () => readonly Link[];
   readonly unused: readonly UnusedEntry[];
   /** Returns the link between two ends, also if no entry has them. Undefined if the ends are the same place. */
-  readonly between: (one: End, other: End) => Link | undefined;
+  readonly between: (one: LinkEnd, other: LinkEnd) => Link | undefined;
   /** Returns the distance of two sites, or that within a site. The narrowest entry with a round trip counts. */
   readonly distance: (one: Site, other: Site) => Distance;
 }
@@ -104,7 +104,7 @@ export function linksOf(sites: readonly Site[], planned: PlannedNetwork | undefi
       ({ between: a }, { between: b }) => byName(a[0], b[0]) || byName(a[1], b[1]),
     );
   });
-  const between = (one: End, other: End): Link | undefined => {
+  const between = (one: LinkEnd, other: LinkEnd): Link | undefined => {
     if (areSameSites(one.sites, other.sites)) return undefined;
     const listed = all().find((link) => hasEnds(link, one, other));
     if (listed !== undefined) return listed;
@@ -140,7 +140,7 @@ export function linkName({ between }: Pick<Link, 'between'>): string {
 }
 
 /** Returns the sites that a name means, with that name as the labels spell it. */
-export function endNamed(sites: readonly Site[], written: string): End {
+export function endNamed(sites: readonly Site[], written: string): LinkEnd {
   const named = sites.filter((site) => isNamed(site, written));
   return {
     name: named.flatMap(namesOf).find((name) => byName(name, lastValueOf(written)) === 0) ?? written,
@@ -152,11 +152,11 @@ export function areSameSites(one: readonly Site[], other: readonly Site[]): bool
   return one.length === other.length && one.every((site) => other.includes(site));
 }
 
-function hasEnds({ ends }: Pick<Link, 'ends'>, one: End, other: End): boolean {
+function hasEnds({ ends }: Pick<Link, 'ends'>, one: LinkEnd, other: LinkEnd): boolean {
   return [one, other].every(({ sites }) => ends.some((end) => areSameSites(end, sites)));
 }
 
-function lineBetween(one: End, other: End): Pick<Link, 'between' | 'ends'> {
+function lineBetween(one: LinkEnd, other: LinkEnd): Pick<Link, 'between' | 'ends'> {
   const [first, second] = byName(one.name, other.name) <= 0 ? [one, other] : [other, one];
   return { between: [first.name, second.name], ends: [first.sites, second.sites] };
 }

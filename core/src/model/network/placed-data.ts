@@ -2,9 +2,9 @@
 
 import { cached } from '../../base/collections/maps';
 import { rememberedPair } from '../../base/collections/remembered';
-import type { Rule } from '../../engines/placement/model/rule';
+import type { PdRule } from '../../engines/placement/model/rule';
 import { centreOf } from './centres';
-import { dividesStores, type Places } from './cuts';
+import { type CutPlaces, dividesStores } from './cuts';
 import type { Network } from './network';
 import { leaderSitesOf, type RegionPlace, type Slot, withLeadersOfSets } from './region-places';
 import type { ReplicaSet } from './replica-sets';
@@ -15,7 +15,7 @@ export interface PlacedClass {
   /** Its share of all data, from 0 to 1. */
   readonly share: number;
   /** The rules for its replicas on TiKV. */
-  readonly rules: readonly Rule[];
+  readonly rules: readonly PdRule[];
   /** True if TiFlash may have replicas of it. */
   readonly hasTiflash: boolean;
   /** Returns its Regions by the groups that their replicas are in. A store that has left the cluster has no id. */
@@ -38,7 +38,7 @@ const undividedLeaders = rememberedPair(({ facts, sites }: Network, { rules }: P
  * Returns the Regions of a class that have a majority before the cuts. One place stands for all that the cuts treat
  * alike, so many sites give no more kinds than three do.
  */
-export function regionsOfClass(network: Network, places: Places, placed: PlacedClass): RegionPlace[] {
+export function regionsOfClass(network: Network, places: CutPlaces, placed: PlacedClass): RegionPlace[] {
   const { facts } = network;
   const leaders = dividesStores(network, places)
     ? leaderSitesOf({ ...facts, rules: placed.rules }, places)

@@ -9,7 +9,7 @@ import { sum } from '../../base/collections/sum';
 import type { Interval } from '../../base/units/quantity';
 import { isKnownInZone } from './application';
 import { centreOf, isInDr } from './centres';
-import { type Cut, type Places, placesOf } from './cuts';
+import { type Cut, type CutPlaces, placesOf } from './cuts';
 import { hopsOf, type Leg } from './hops';
 import { dataAfterCuts, type ElectedData, type PdSeat, pdSeatsOf } from './leaders-after-cut';
 import { type Network, withNodesDown } from './network';
@@ -22,7 +22,7 @@ import type { LocatedNode, Site } from './sites';
 /** The shares of the requests by their kind. They add up to 1. */
 export type RequestMix = Readonly<Record<'point' | 'read' | 'write', number>>;
 
-export interface Situation {
+export interface NetworkSituation {
   readonly cuts: readonly Cut[];
   /** The ids of the nodes that do not respond. */
   readonly silent: ReadonlySet<string>;
@@ -40,7 +40,7 @@ export interface Situation {
 }
 
 /** The TiDB servers that reach the same nodes. */
-export interface Origin {
+export interface RequestOrigin {
   readonly site: Site;
   readonly place: Site;
   readonly servers: readonly string[];
@@ -54,7 +54,7 @@ export interface Origin {
 }
 
 /** What the servers of one origin lose. */
-export interface Loss {
+export interface LostReach {
   readonly lacksPd: boolean;
   /** The share of the Regions whose leader they do not reach. */
   readonly leaders: number;
@@ -65,29 +65,29 @@ export interface Loss {
 }
 
 export interface Reach extends ElectedData {
-  readonly situation: Situation;
+  readonly situation: NetworkSituation;
   /** The network without the silent nodes. */
   readonly network: Network;
-  readonly places: Places;
+  readonly places: CutPlaces;
   /** The members that can lead PD. The list is empty if PD has no majority. */
   readonly seats: readonly PdSeat[];
   /** Those of `seats` that count: the known leader if it can still lead, or else those of the highest priority. */
   readonly leading: readonly PdSeat[];
   /** True if PD's leader may lose its majority, so that another member is elected. */
   readonly mayElectPd: boolean;
-  readonly origins: readonly Origin[];
+  readonly origins: readonly RequestOrigin[];
   /** True if `workload.zone` is on the far side of a partition. */
   readonly isApplicationCutOff: boolean;
   /** Returns the share of the Regions whose writes wait until DR auto-sync has changed to `async`. */
   readonly pausedCommits: () => number;
   /** Returns the TiKV that run, but whose reports may not reach a leader of PD. */
   readonly unheardBy: (seat: PdSeat) => readonly LocatedNode[];
-  readonly lossOf: (origin: Origin, seat: PdSeat) => Loss;
+  readonly lossOf: (origin: RequestOrigin, seat: PdSeat) => LostReach;
   /**
    * Returns the share of the requests from these origins that fail, among those whose Region has a leader. The ends are
    * those of the best and the worst place of PD's leader and of the schema's Region, and the middle is the mean.
    */
-  readonly failingAt: (origins: readonly Origin[], seats?: readonly PdSeat[]) => Interval;
+  readonly failingAt: (origins: readonly RequestOrigin[], seats?: readonly PdSeat[]) => Interval;
   /** `failingAt` for the application. */
   readonly failing: Interval;
   /** The roles of the nodes of which no file says on which side they are. */
@@ -101,7 +101,7 @@ const all: Interval = { low: 1, mid: 1, high: 1 };
 /** Returns who reaches whom. With `proven`, a node of unknown location reaches every other, so that a guess fails nothing. */
 export function reachOf(
   whole: Network,
-  situation: Situation,
+  situation: NetworkSituation,
   standing: 'likely' | 'proven' = 'likely',
 ): Reach {
   const { cuts, silent, mix } = situation;
@@ -119,24 +119,24 @@ export function reachOf(
 
   /** With `enable-forwarding`, a request goes through a follower that both ends reach. */
   const getsThrough = (
-    { place, forwards }: Pick<Origin, 'place' | 'forwards'>,
+    { place, forwards }: Pick<RequestOrigin, 'place' | 'forwards'>,
     to: Site,
     followers: readonly Site[],
   ) => reaches(place, to) || (forwards && followers.some((via) => reaches(place, via) && reaches(via, to)));
-  const reachesLeader = (origin: Origin, { leader, followers }: RegionPlace) =>
+  const reachesLeader = (origin: RequestOrigin, { leader, followers }: RegionPlace) =>
     getsThrough(origin, leader, origin.forwards ? followers.map(({ site }) => site) : []);
   const byLeader = [...groupBy(regions, ({ leader }) => leader)];
   /** The Regions whose leader an origin does not reach. Many sites have thousands of kinds of Region, and a cut hides few. */
-  const unreachedBy = remembered((origin: Origin) =>
+  const unreachedBy = remembered((origin: RequestOrigin) =>
     byLeader.flatMap(([leader, led]) =>
       reaches(origin.place, leader) ? [] : led.filter((region) => !reachesLeader(origin, region)),
     ),
   );
   const memberPlaces = members.map(({ place }) => place);
-  const lacksPd = (origin: Origin, seat: PdSeat) =>
+  const lacksPd = (origin: RequestOrigin, seat: PdSeat) =>
     origin.isCutOff || !getsThrough(origin, seat.place, memberPlaces);
   /** A read that a follower cannot serve is tried again at the leader. Source: tikv/client-go, replica_selector.go. */
-  const openShare = (origin: Origin, leg: Leg, region: RegionPlace) => {
+  const openShare = (origin: RequestOrigin, leg: Leg, region: RegionPlace) => {
     if (reachesLeader(origin, region)) return 1;
     const routes = routesOf(network, leg, { origin: origin.place, pdLeader: origin.place, region });
     return routes.filter((route) => route.every(({ from, to }) => reaches(from, to))).length / routes.length;
@@ -165,7 +165,7 @@ export function reachOf(
     cached(legsByKind, kind, () => [...new Set(hopsOf(kind, network.facts.version).map(({ leg }) => leg))]);
 
   /** Returns the share of one kind of request that fails. */
-  const failingOf = (origin: Origin, seat: PdSeat, kind: keyof RequestMix) => {
+  const failingOf = (origin: RequestOrigin, seat: PdSeat, kind: keyof RequestMix) => {
     const legs = legsOf(kind);
     if (origin.isCutOff || (legs.includes('timestamp') && lacksPd(origin, seat))) return 1;
     const openOf = (region: RegionPlace, leg: Leg) =>
@@ -186,7 +186,7 @@ export function reachOf(
     lacking: new Set(origins.filter((origin) => !reachesLeader(origin, alike[0]))),
   }));
   if (schema.offline > 0) schemaCases.push({ share: schema.offline, lacking: new Set(origins) });
-  const failingAt = (some: readonly Origin[], among: readonly PdSeat[] = leading): Interval => {
+  const failingAt = (some: readonly RequestOrigin[], among: readonly PdSeat[] = leading): Interval => {
     if (among.length === 0 || some.length === 0 || regions.length === 0) return all;
     const total = sum(some.map(({ weight }) => weight));
     const cases = [...groupBy(among, ({ place }) => place).values()].flatMap((alike) => {
@@ -250,7 +250,7 @@ function rounded(share: number): number {
  * Under DR auto-sync, a commit needs a voter in the other centre. If the leader reaches none, writes pause until PD
  * changes to `async`. PD does that only if it misses the stores of the DR centre, and otherwise the writes stay blocked.
  */
-function canCommit(network: Network, { reaches }: Places, { leader, followers }: RegionPlace): boolean {
+function canCommit(network: Network, { reaches }: CutPlaces, { leader, followers }: RegionPlace): boolean {
   if (network.facts.drAutoSync === undefined) return true;
   const others = followers.flatMap(({ site, isVoter }) =>
     isVoter && centreOf(network, site) !== centreOf(network, leader) ? site : [],
@@ -259,7 +259,7 @@ function canCommit(network: Network, { reaches }: Places, { leader, followers }:
 }
 
 /** Returns true if the nodes that are known to be in `workload.zone` are all on the far side of a partition, or down. */
-function isStatedSiteCutOff(network: Network, { cutOff, silent }: Situation): boolean {
+function isStatedSiteCutOff(network: Network, { cutOff, silent }: NetworkSituation): boolean {
   const there = cutOff.size === 0 ? [] : network.facts.nodes.filter((node) => isKnownInZone(network, node));
   return there.some(({ id }) => cutOff.has(id)) && there.every(({ id, isDown }) => isDown || silent.has(id));
 }
@@ -275,11 +275,11 @@ function withSomeServer({ facts: { nodes } }: Network): readonly LocatedNode[] {
 function originsOf(
   whole: Network,
   network: Network,
-  { of, reaches, siteOf }: Places,
+  { of, reaches, siteOf }: CutPlaces,
   seats: readonly PdSeat[],
-  { cutOff, forwarding }: Situation,
+  { cutOff, forwarding }: NetworkSituation,
   isApplicationCutOff: boolean,
-): Origin[] {
+): RequestOrigin[] {
   const { application, facts } = network;
   const inUse = once(() => [...new Set(facts.nodes.flatMap((node) => (node.isDown ? [] : of(node))))]);
   const isIsolated = (place: Site) =>
@@ -303,7 +303,7 @@ function originsOf(
     };
   });
   const { places: usual, standing } = isApplicationCutOff ? whole.application : application;
-  const isUsual = ({ site }: Pick<Origin, 'site'>) => usual.some((one) => one.site === site);
+  const isUsual = ({ site }: Pick<RequestOrigin, 'site'>) => usual.some((one) => one.site === site);
   const served = origins.filter(({ isCutOff }) => !isCutOff);
   const choices = [served.filter(isUsual), standing === 'stated' ? origins.filter(isUsual) : [], served];
   const used = choices.find(({ length }) => length > 0) ?? [];

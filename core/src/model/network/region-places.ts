@@ -3,7 +3,7 @@
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
-import type { Rule } from '../../engines/placement/model/rule';
+import type { PdRule } from '../../engines/placement/model/rule';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { type CopyRule, mergedRules } from '../mean-shares/copy-rule';
@@ -31,7 +31,7 @@ export interface RegionPlace {
 export interface PlacementFacts {
   readonly nodes: readonly LocatedNode[];
   /** The rules for the data's replicas on TiKV. */
-  readonly rules: readonly Rule[];
+  readonly rules: readonly PdRule[];
   /** PD's property `reject-leader`: stores with one of these labels have no leaders. */
   readonly rejectLeader: readonly StoreLabel[];
 }

@@ -4,12 +4,12 @@ import { sum } from '../../base/collections/sum';
 import { meanRegionsAfterCuts } from './leaders-after-cut';
 import type { Distance } from './links';
 import type { Network } from './network';
-import type { Origin, Reach } from './reach';
+import type { Reach, RequestOrigin } from './reach';
 import { type Site, sharesBySite } from './sites';
 import { isServing, meanWaitsOf, type Waits } from './waits';
 
 /** Returns the mean waits of the requests from these origins. Returns null if none of them can write. */
-export function waitsFrom(reach: Reach, origins: readonly Origin[]): Waits | null {
+export function waitsFrom(reach: Reach, origins: readonly RequestOrigin[]): Waits | null {
   const served = origins.flatMap((origin) => {
     const network = reach.situation.cuts.length === 0 ? reach.network : networkSeenFrom(reach, origin);
     return origin.isCutOff || !isServing(network)
@@ -22,7 +22,7 @@ export function waitsFrom(reach: Reach, origins: readonly Origin[]): Waits | nul
 }
 
 /** Returns the network with only the leaders that an origin reaches, and the followers that those reach. */
-function networkSeenFrom(reach: Reach, origin: Origin): Network {
+function networkSeenFrom(reach: Reach, origin: RequestOrigin): Network {
   const { network, leading, places } = reach;
   const { regions } = meanRegionsAfterCuts(network, places);
   const { reaches, siteOf } = places;

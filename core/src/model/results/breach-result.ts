@@ -12,7 +12,7 @@ import type { OutcomeStatus } from './outcome';
  * - `fills-disk`: the rebuilt copies fill a disk to PD's limit.
  * - `unknown-room`: the sizes of the disks are unknown, and ordinary ones would have no room for the repair.
  */
-export type Cause =
+export type BreachCause =
   | 'data-lost'
   | 'offline'
   | 'unwritable'
@@ -34,7 +34,7 @@ export interface BreachResult {
   /** The id of the condition, such as `quorums` or `repair`. */
   readonly what: string;
   readonly status: Exclude<OutcomeStatus, 'ok'>;
-  readonly cause: Cause;
+  readonly cause: BreachCause;
   /** The explanation in the user's language, as a clause without a full stop. */
   readonly reason: Words;
 }

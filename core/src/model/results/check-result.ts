@@ -1,7 +1,7 @@
 /** Defines the JSON of the `check` command. Within a schema version, keys may be added but never renamed. */
 
 import type { Severity } from '../../base/findings/finding';
-import type { Range } from '../../base/text/tree/lines';
+import type { TextRange } from '../../base/text/tree/lines';
 import type { DocumentKind } from '../../input/cluster/cluster';
 import type { FigureDays } from './size/figure-days';
 
@@ -43,7 +43,7 @@ export interface FixedResult {
   readonly code: string;
   readonly title: string;
   /** The range of the finding before the fix. */
-  readonly range: Range;
+  readonly range: TextRange;
 }
 
 export interface CheckSummary {
@@ -70,7 +70,7 @@ export interface FindingResult {
   readonly code: string;
   readonly severity: Severity;
   readonly message: string;
-  readonly range: Range;
+  readonly range: TextRange;
   readonly related: readonly RelatedResult[];
   readonly fixes: readonly FixResult[];
   /** A hash that is equal for the same fault on any line. See `findings/fingerprint.ts`. */
@@ -87,13 +87,13 @@ export interface FixResult {
   readonly title: string;
   readonly safe: boolean;
   /** Empty in the result of `check` if the new text has a secret. */
-  readonly edits: readonly { readonly path: string; readonly range: Range; readonly newText: string }[];
+  readonly edits: readonly { readonly path: string; readonly range: TextRange; readonly newText: string }[];
 }
 
 /** A further place in a file that a finding refers to, besides its main range. */
 export interface RelatedResult {
   readonly path: string;
-  readonly range: Range;
+  readonly range: TextRange;
   readonly message: string;
   /**
    * Present if the same finding also applies at this place. The two hashes identify this occurrence in a baseline (the

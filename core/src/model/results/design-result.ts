@@ -61,11 +61,11 @@ export interface DesignResult extends Warned, Remarked {
    * The values that the recommended design assumes because the plan gives only a range or nothing. They are sorted by
    * what measuring them would save, and then by what they cost if they are wrong.
    */
-  readonly guesses: readonly Guess[];
+  readonly guesses: readonly DesignGuess[];
   readonly assumptions: readonly string[];
 }
 
-export interface Guess {
+export interface DesignGuess {
   /** The key in the plan under which the user can give the real value. */
   readonly key: string;
   /** The components whose load is higher at the high end of the guess, each with the factor. */
@@ -112,7 +112,7 @@ export interface Design extends ApplicationWaits {
   readonly firstLoad?: { readonly count: number; readonly fill: number };
   readonly repair?: DesignRepair;
   /** What to buy now and later. The last purchase brings the cluster to `nodes`; without growth it is the only one. */
-  readonly purchases: readonly Purchase[];
+  readonly purchases: readonly DesignPurchase[];
   /**
    * How much of TiFlash's data in S3 the Compute Nodes can cache at the horizon: `share` is the fraction of one
    * replica that fits, and `hotShare` the fraction of its often-read part.
@@ -190,7 +190,7 @@ export interface DesignRepair {
  * A purchase of nodes. The resulting cluster passes the `size` and `check` commands until `untilMonth`, the month of
  * the next purchase or the horizon.
  */
-export interface Purchase {
+export interface DesignPurchase {
   /** The number of months from now by which the nodes must be running. */
   readonly month: number;
   readonly untilMonth: number;

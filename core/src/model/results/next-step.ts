@@ -1,7 +1,7 @@
 import type { Words } from '../../base/messages/rendered';
 
 /** Several steps for nodes that never come back: an unsafe recovery, the rebuilding of PD, both, or a replacement. */
-export type Procedure = 'recovery' | 'pd-recovery' | 'full-recovery' | 'replacement';
+export type RecoveryProcedure = 'recovery' | 'pd-recovery' | 'full-recovery' | 'replacement';
 
 /**
  * A step that an answer recommends to the user. Lists of steps are in the order of execution. `Words` is text in the
@@ -22,7 +22,7 @@ export interface NextStep {
   /** True if the step is needed only if what has failed never comes back. The short form of an answer leaves it out. */
   readonly isFallback?: true;
   /** Set if the step makes sense only with the others of this procedure. A first screen names the procedure instead. */
-  readonly procedure?: Procedure;
+  readonly procedure?: RecoveryProcedure;
   /** True if the step keeps the cluster safe or undoes a setting, so that no screen may leave it out. */
   readonly isVital?: true;
   /** Set for the steps about a cut in the network. A step for `beforehand` prevents the trouble the next time. */

@@ -48,7 +48,7 @@ export interface Remedy {
   readonly drawback: Words;
   /** The shortages that no remedy was found to end. */
   readonly remains: readonly Words[];
-  readonly purchases: readonly Purchase[];
+  readonly purchases: readonly PurchaseLine[];
   /** The arithmetic that shows how this remedy ends each shortage. */
   readonly reasons?: readonly Reason[];
   /** Set if the remedy fits the settings to the memory and also ends another shortage. A screen makes two actions of it. */
@@ -103,7 +103,7 @@ export function shownRemedies(options: Options): Remedy[] {
 }
 
 /** One line of a purchase request. */
-export interface Purchase extends Deadline, PurchaseDates {
+export interface PurchaseLine extends Deadline, PurchaseDates {
   readonly component: Component;
   /** The line in a few words, such as `3 TiKV`. */
   readonly what: Words;

@@ -118,7 +118,7 @@ export interface LoneResult extends FailureResult {
 }
 
 /** A cut: a minimal set of one or two domains whose failure breaks a quorum or stops the service. */
-export interface CutResult {
+export interface FatalLossResult {
   /** An example of one or two domains, possibly of different levels. */
   readonly domains: readonly string[];
   /** The number of equivalent cuts, including this one. */
@@ -177,7 +177,7 @@ export interface SurviveResult extends Warned, WithLinks {
    */
   readonly verdict: Words;
   readonly levels: readonly LevelResult[];
-  readonly cuts: readonly CutResult[];
+  readonly cuts: readonly FatalLossResult[];
   /** The effect of each single domain and process, for the diagram. Present only on request. */
   readonly alone?: readonly LoneResult[];
   /** The results for data under its own policies or placement rules. Absent if there is no such data. */
@@ -221,7 +221,7 @@ export interface DataClassResult {
   readonly replicas: number;
   readonly verdict: Words;
   readonly levels: readonly LevelResult[];
-  readonly cuts: readonly CutResult[];
+  readonly cuts: readonly FatalLossResult[];
   /** The assumptions on where these copies are. */
   readonly assumptions: readonly Words[];
 }

@@ -88,7 +88,7 @@ export interface SizeResult extends Warned, Remarked {
   readonly headroom: Headroom;
   readonly holds: Holds;
   /** What each component holds or serves, in words. Only present if the files state no workload. */
-  readonly holdings?: readonly Holding[];
+  readonly holdings?: readonly CapacityStatement[];
   readonly dataUnit: DataUnit;
   /** Sentences on the data, the queries and their growth, for a reader who does not know the plan. */
   readonly workload: Words;
@@ -363,7 +363,7 @@ export interface Holds {
 }
 
 /** What the nodes of one component hold or serve, in words. The table of `size` and the lenses both show it. */
-export interface Holding {
+export interface CapacityStatement {
   readonly component: Component;
   readonly of: 'data' | 'qps';
   /** The figure alone, such as `7.1 TB on disk`. Absent if the hardware stays unknown. */

@@ -48,12 +48,12 @@ export function stopsMoreThanIsLost(offline: number, lost: number): boolean {
  * Region can end up on one machine. `unknown`: it depends on facts that the files lack. `missing`: some are not
  * rebuilt.
  */
-export type Recovery = 'not-needed' | 'back' | 'together' | 'unknown' | 'missing';
+export type CopyRecovery = 'not-needed' | 'back' | 'together' | 'unknown' | 'missing';
 
 export function recoveryOf({
   healing: { outcome },
   service: { pd },
-}: Pick<Unrendered<FailureResult>, 'healing' | 'service'>): Recovery {
+}: Pick<Unrendered<FailureResult>, 'healing' | 'service'>): CopyRecovery {
   if (outcome === 'not-needed') return outcome;
   if (pd === 'quorum' && (outcome === 'full' || outcome === 'isolation-lowered')) return 'back';
   if (outcome === 'blocked' || outcome === 'no-quorum') return 'missing';

@@ -4,9 +4,9 @@
  */
 
 import {
-  type Arguments,
   localized,
   type Message,
+  type MessageArguments,
   message,
   render,
   type Template,
@@ -34,7 +34,11 @@ export interface Assumption {
 }
 
 /** Returns what a verdict shows of an assumption. The first sentence says what is assumed, and the second how to settle it. */
-export function shownAssumption(topic: Topic, sentences: readonly Template[], args?: Arguments): Shown {
+export function shownAssumption(
+  topic: Topic,
+  sentences: readonly Template[],
+  args?: MessageArguments,
+): Shown {
   const messages = sentences.map((sentence) => message(sentence, args));
   const [fact] = messages;
   return { topic, text: paragraph(messages), ...(fact && { fact }) };

@@ -18,7 +18,7 @@ import type { Component } from '../results/size-result';
 import { carriesLoad } from './companions';
 import { type Forecast, forecastOf } from './forecast/forecast';
 import { type GrowthFactors, growthFactorsOf } from './forecast/growing';
-import { type End, lazyInterval } from './intervals';
+import { type IntervalEnd, lazyInterval } from './intervals';
 import { hasCpuFormula } from './measured/query-class';
 import { statedFillWorks } from './measured/stated-fill';
 import { memoryLoadsByComponent } from './memory/loads';
@@ -375,7 +375,7 @@ export function diskWorkOf({ works }: Demand, component: Component): Work | unde
  * Returns the most bytes of Raft log on each of more stores than today's, as the formula `raft_log` would give them.
  * The log shrinks with a store's peers, which decides the count of small volumes.
  */
-function mostRaftLog({ subject, sheet }: WorkSource, stores: number, end: End): number {
+function mostRaftLog({ subject, sheet }: WorkSource, stores: number, end: IntervalEnd): number {
   if (stores <= subject.stores) return Infinity;
   const figure = (name: string) => sheet.value(name)?.[end] ?? Infinity;
   const peers = (figure('peers_per_store') * subject.stores) / stores;

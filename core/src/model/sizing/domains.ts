@@ -5,7 +5,7 @@ import { isMachineLevel } from '../../input/cluster/level-names';
 import { instanceLocations } from '../../input/cluster/location';
 import type { Plan } from '../../input/formats/plan/plan';
 
-export interface Domain {
+export interface SizingDomain {
   /** A path such as `zone=z1`, or `machine=10.0.1.5` if no level is wider than the machine. */
   readonly path: string;
   /** The stores, grouped by machine. */
@@ -15,7 +15,7 @@ export interface Domain {
 export interface Domains {
   /** The level of the domains. Undefined for machines. */
   readonly level: string | undefined;
-  readonly domains: readonly Domain[];
+  readonly domains: readonly SizingDomain[];
 }
 
 /**

@@ -26,7 +26,7 @@ interface Amplification {
   readonly codecLoss: number;
 }
 
-export interface Engine extends Amplification {
+export interface EngineSettings extends Amplification {
   /** The bytes written to Raft's log and RocksDB's write-ahead log. */
   readonly logBytes: number;
   /** The size of Raft's log at which Raft Engine starts to purge old files. */
@@ -43,7 +43,7 @@ const shortValueBytes = 255;
 const typicalStoreBytes = 1e12;
 
 /** Returns the model for the settings that most stores have. */
-export const engineOf = remembered((subject: Subject): Engine => {
+export const engineOf = remembered((subject: Subject): EngineSettings => {
   const settings = typicalStoreSettings(subject.cluster);
   const shares = sharesOf(subject, minBlobBytesOf(settings));
   // Raft Engine writes each entry once. Without it, Raft's log is in a second RocksDB, which writes each entry three

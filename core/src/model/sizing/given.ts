@@ -7,7 +7,7 @@ import type { GivenValue, Override } from '../../engines/formula/sheet';
 import type { Plan } from '../../input/formats/plan/plan';
 import { sources } from './assumptions';
 
-export interface Inputs {
+export interface GivenInputs {
   /** The values, each with its name in the formulas. */
   readonly given: readonly (readonly [string, GivenValue])[];
   readonly assumptions: readonly Message[];

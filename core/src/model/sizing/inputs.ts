@@ -21,7 +21,7 @@ import { backupInputs } from './backups/inputs';
 import { carriesLoad } from './companions';
 import { connectionKeys, meanConnectionLimit } from './connections';
 import { diskSourceOf } from './disk-parts';
-import { givenValue, type Inputs } from './given';
+import { type GivenInputs, givenValue } from './given';
 import type { StatedShape } from './hardware';
 import { scaled, sumIntervals } from './intervals';
 import { crossingInputs } from './link-traffic';
@@ -30,7 +30,7 @@ import { storageInputs } from './storage-inputs';
 import { isDisaggregated, type Subject } from './subject';
 import { waitInputs } from './wait-inputs';
 
-export function inputsOf(subject: Subject, profile: Profile): Inputs {
+export function inputsOf(subject: Subject, profile: Profile): GivenInputs {
   const nodes = nodeInputs(subject, profile);
   const storage = storageInputs(subject);
   const bandwidth = subject.plan?.network.bandwidth?.value;
@@ -105,7 +105,7 @@ function connectionInputs({ cluster, plan }: Subject): [string, GivenValue][] {
  * Returns the inputs for the cores, memory and disk of each role. If the files lack a value, the profile's recommended
  * value is used and listed as an assumption.
  */
-function nodeInputs(subject: Subject, profile: Profile): Inputs {
+function nodeInputs(subject: Subject, profile: Profile): GivenInputs {
   const { shapes } = subject;
   const given: [string, GivenValue][] = [];
   const assumptions: Message[] = [];

@@ -7,7 +7,7 @@ import { sum } from '../../base/collections/sum';
 import type { Interval } from '../../base/units/quantity';
 
 /** One of the three estimates of an uncertain value: `low`, `mid` or `high`. */
-export type End = keyof Interval;
+export type IntervalEnd = keyof Interval;
 
 export function times(a: Interval, b: Interval): Interval {
   return { low: a.low * b.low, mid: a.mid * b.mid, high: a.high * b.high };

@@ -6,7 +6,7 @@ import type { Plan, Planned } from '../../input/formats/plan/plan';
 import { type Demand, withForecast } from './demand';
 import { partlyScaled } from './forecast/growing';
 import { times } from './intervals';
-import type { Measured, Measurement } from './measured/measured';
+import type { Measured, MeasuredValue } from './measured/measured';
 import { type Subject, withWorkload } from './subject';
 
 /** Returns the subject with `bytes` of data, counted as one copy before compression. Unless `isExact`, it keeps its range. */
@@ -28,7 +28,7 @@ export function withData(
   const factor = bytes / dataToday.mid;
   const { dataBytes, peers, regions, usedBytes } = measured;
   const regionFactor = partlyScaled(sheet, 'regions', factor);
-  const scale = (measurement: Measurement, by: number) => ({
+  const scale = (measurement: MeasuredValue, by: number) => ({
     ...measurement,
     value: times(measurement.value, exactly(by)),
   });

@@ -7,7 +7,7 @@ import { printShare } from '../../base/units/print';
 import { sources } from './assumptions';
 import { instancesOf } from './components';
 import { engineOf } from './engine';
-import { givenValue, type Inputs } from './given';
+import { type GivenInputs, givenValue } from './given';
 import { minReserveShare, raisedReserveShare } from './reserve';
 import { diskSpeed } from './store-speeds';
 import type { Subject } from './subject';
@@ -21,7 +21,7 @@ const messages = {
   ),
 };
 
-export function storageInputs(subject: Subject): Inputs {
+export function storageInputs(subject: Subject): GivenInputs {
   const { diskIops, diskBytesPerSecond } = subject.shapes.tikv;
   // The engine is the model of how much RocksDB and Raft Engine write and store for each byte of data.
   const engine = engineOf(subject);

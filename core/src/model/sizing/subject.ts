@@ -56,7 +56,7 @@ export interface Subject {
 }
 
 /** The mean numbers of copies of a Region over all data, by the placement rules. */
-export interface Copies {
+export interface MeanCopies {
   /** On TiKV: the copies that the rules ask for, and the copies that the stores can hold. */
   readonly wanted: number;
   readonly held: number;
@@ -69,7 +69,7 @@ export interface Copies {
 export function subjectOf(
   cluster: Cluster,
   plan: Plan | undefined,
-  copies: Copies,
+  copies: MeanCopies,
   measuredOn: MeasuredOn,
   network: Network,
 ): Subject {

@@ -8,13 +8,13 @@ import { busyShare } from '../results/overload';
 import type { Component, Resource } from '../results/resource';
 import { dayOfFigures, type Forecast } from './forecast/forecast';
 import { amountAfterGrowth, type GrowingQuantity, type GrowthFactors } from './forecast/growing';
-import type { End } from './intervals';
+import type { IntervalEnd } from './intervals';
 import type { Subject } from './subject';
 
 /** A time in months from today, which may be a fraction, and which end of the ranges to take. */
 export interface Outlook {
   readonly month: number;
-  readonly end: End;
+  readonly end: IntervalEnd;
 }
 
 /** The demand of one component for one resource. Units: cores, bytes, bytes or operations a second, or a count. */
@@ -26,7 +26,7 @@ export interface Work {
   /** The extra amount that each node needs, such as its Raft log. */
   readonly perNode?: Interval | undefined;
   /** Returns the most that `perNode` can be with this many TiKV stores. */
-  readonly mostPerNode?: ((stores: number, end: End) => number) | undefined;
+  readonly mostPerNode?: ((stores: number, end: IntervalEnd) => number) | undefined;
   /**
    * The fraction of the amount that is spread over the nodes in proportion to the copies they hold. The rest is spread
    * in proportion to the queries they serve.

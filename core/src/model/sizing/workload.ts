@@ -9,10 +9,10 @@ import type { Plan, Planned } from '../../input/formats/plan/plan';
 import { assumptionTexts, sources } from './assumptions';
 import { addsBytes, newDataRate } from './forecast/rates';
 import { atEachEnd, sumIntervals, times } from './intervals';
-import type { Measured, Measurement } from './measured/measured';
+import type { Measured, MeasuredValue } from './measured/measured';
 import { indexOverheadBytes, tableBytes } from './tables/bytes';
 import { tableInputs } from './tables/inputs';
-import { type RegionLimits, type SizedTable, sizedTables } from './tables/regions';
+import { type RegionSizing, type SizedTable, sizedTables } from './tables/regions';
 
 export interface WorkloadInputs {
   /** The values by their names in the formulas, each with its source. */
@@ -31,7 +31,7 @@ export interface WorkloadInputs {
   readonly knowsQueries: boolean;
 }
 
-export interface RegionSizes extends RegionLimits {
+export interface RegionSizes extends RegionSizing {
   /** The mean number of copies of a Region. */
   readonly copies: number;
 }
@@ -187,7 +187,7 @@ function keyBytesOf(data: Interval, kind: SizeKind): Interval {
   return atEachEnd((end) => data[end] * (regionBytesPerByte[end] / dataPerByte[end] - 1));
 }
 
-export function sourceOf({ isCounted }: Measurement): Template {
+export function sourceOf({ isCounted }: MeasuredValue): Template {
   return isCounted ? sources.counted : sources.measured;
 }
 

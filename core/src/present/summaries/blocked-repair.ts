@@ -23,14 +23,14 @@ const notALevelPattern = /^(?:|pd|tidb|tiproxy|tiflash)$/;
  * The reason why a repair is blocked. `impossible`: Regions or PD have no majority. `waits`: the placement rules
  * allow no other store, so the repair waits for the failed nodes.
  */
-export type RepairObstacle = 'impossible' | 'no-room' | 'repair-off' | 'waits';
+export type RepairBlock = 'impossible' | 'no-room' | 'repair-off' | 'waits';
 
 /**
  * Returns the phrase for a blocked repair. `failedDomains` has the paths of the domains that are down, such as
  * `zone=z1`.
  */
 export function blockedRepair(
-  obstacle: RepairObstacle,
+  obstacle: RepairBlock,
   failedDomains: readonly string[],
   language: Language,
   isTiFlashRepair = false,

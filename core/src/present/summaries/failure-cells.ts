@@ -13,7 +13,7 @@ import type { FailureEffect, FailureResult, Warned } from '../../model/results/r
 import { stoppedPart } from '../../model/results/service';
 import { probablyRepairs, recoveryOf, serviceBreach, stopsMoreThanIsLost } from '../../model/results/state';
 import type { Value } from '../summary';
-import { blockedRepair, type RepairObstacle } from './blocked-repair';
+import { blockedRepair, type RepairBlock } from './blocked-repair';
 import { markedValue } from './parts';
 
 const messages = {
@@ -134,7 +134,7 @@ export function repairNote(
 export function repairCell(failure: FailureResult, language: Language, isOfPods = false): Value {
   const format = formatIn(language);
   const { domains, service, healing, heals: restoresEveryCopy, breaches } = failure;
-  const blockedText = (obstacle: RepairObstacle, isOfTiflash?: boolean) =>
+  const blockedText = (obstacle: RepairBlock, isOfTiflash?: boolean) =>
     blockedRepair(
       obstacle,
       isOfPods ? domains.map((path) => path.replace(/^machine=/, 'Pod=')) : domains,

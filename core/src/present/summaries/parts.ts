@@ -13,7 +13,7 @@ import {
 } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printDay } from '../../base/units/print-day';
-import type { NextStep, Procedure } from '../../model/results/next-step';
+import type { NextStep, RecoveryProcedure } from '../../model/results/next-step';
 import type { GuessNote } from '../../model/results/outcome';
 import { type OutcomeStatus, statusMarks } from '../../model/results/outcome';
 import type { Warned } from '../../model/results/results';
@@ -37,7 +37,7 @@ const messages = {
   ),
 };
 
-const procedures: Readonly<Record<Procedure, Template>> = {
+const procedures: Readonly<Record<RecoveryProcedure, Template>> = {
   recovery: tr(
     'Only if the failed stores can never start again, run an unsafe recovery. It may lose the last writes, and cannot be undone.',
   ),

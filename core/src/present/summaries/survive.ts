@@ -20,7 +20,7 @@ import type { Cell, Summary } from '../summary';
 import { repairCell, serviceCell, withFileDoubt } from './failure-cells';
 import { leftColumn, type SummaryOptions, summaryOf } from './parts';
 import { surviveKeyFigures } from './survive/key-figures';
-import type { Level } from './survive/level';
+import type { LevelFailures } from './survive/level';
 import { linkRows, linkSections } from './survive/links';
 import { surviveSections } from './survive/sections';
 import { surviveStatements } from './survive/statements';
@@ -105,11 +105,11 @@ export function levelsOf<Failure extends FailureEffect>({
   levels,
   classes = [],
   stores,
-}: FailureTable<Failure>): Level<Failure>[] {
+}: FailureTable<Failure>): LevelFailures<Failure>[] {
   const levelsByKind = groupBy([...levels].reverse(), ({ level }) =>
     isMachineLevel(level) ? 'machine' : level,
   );
-  const allLevels = [...levelsByKind.values()].map((mergedLevels): Level<Failure> => {
+  const allLevels = [...levelsByKind.values()].map((mergedLevels): LevelFailures<Failure> => {
     const [firstLevel] = mergedLevels;
     const failures = [{ levels }, ...classes]
       .flatMap((dataClass) => dataClass.levels)
@@ -125,7 +125,7 @@ export function levelsOf<Failure extends FailureEffect>({
   const [finest, ...coarser] = allLevels;
   // Keep the store level only if losing a machine is harmful, and losing a store has a different effect. The headline
   // names the smallest harmful failure, which may then be a store.
-  const harmOf = (level?: Level<Failure>) =>
+  const harmOf = (level?: LevelFailures<Failure>) =>
     `${level?.one?.state} ${level?.one?.example.unavailable.toFixed(3)}`;
   const differsFromNextLevel = harmOf(coarser[0]) !== harmOf(finest);
   const isFinestStoreLevel = finest?.name === 'store';
@@ -140,7 +140,7 @@ export function levelsOf<Failure extends FailureEffect>({
 /** Returns the worst effect of losing one domain of each level, and of losing two machines, as the table shows them. */
 export function worstLosses(result: FailureTable, language: Language): ComparedOption['losses'] {
   const levels = levelsOf(result);
-  const loss = (level: Level<FailureEffect> | undefined, count: 1 | 2) => {
+  const loss = (level: LevelFailures<FailureEffect> | undefined, count: 1 | 2) => {
     const example = (count === 1 ? level?.one : level?.two)?.example;
     if (level === undefined || example === undefined) return [];
     const { status = 'ok', text } = serviceCell(example, language, classOf(example, result)?.names);
@@ -174,7 +174,11 @@ export function worstLosses(result: FailureTable, language: Language): ComparedO
 }
 
 /** Returns the worst that two domains do to the service and to the data, each as if the other stayed up. */
-function pairParts({ name, failures }: Level<FailureEffect>, result: FailureTable, language: Language) {
+function pairParts(
+  { name, failures }: LevelFailures<FailureEffect>,
+  result: FailureTable,
+  language: Language,
+) {
   const pairs = failures.filter(({ domains }) => domains.length === 2);
   const worstOf = (some: FailureEffect[]) =>
     levelSummary({ level: name, count: 0, failures: some }).two?.example;
@@ -196,7 +200,7 @@ function pairParts({ name, failures }: Level<FailureEffect>, result: FailureTabl
 }
 
 /** Returns the mark of each domain of a level that has at most three, such as cities. Empty if all of them fail. */
-function markedDomains({ failures }: Level<FailureEffect>, language: Language) {
+function markedDomains({ failures }: LevelFailures<FailureEffect>, language: Language) {
   const singles = failures.filter(({ domains }) => domains.length === 1);
   const marked = [...groupBy(singles, ({ domains }) => domains[0] ?? '')].map(([path, ofDomain]) => ({
     name: path.slice(path.lastIndexOf('=') + 1),
@@ -216,9 +220,13 @@ function classOf(failure: FailureEffect, { classes = [] }: FailureTable) {
   return classes.find(({ levels }) => levels.some(({ failures }) => failures.includes(failure)));
 }
 
-function rowsOf(levels: readonly Level[], result: SurviveResult, language: Language): Cell[][] {
+function rowsOf(levels: readonly LevelFailures[], result: SurviveResult, language: Language): Cell[][] {
   const format = formatIn(language);
-  const row = (template: Template, { name, failures }: Level, worst: WorstFailure | undefined): Cell[][] => {
+  const row = (
+    template: Template,
+    { name, failures }: LevelFailures,
+    worst: WorstFailure | undefined,
+  ): Cell[][] => {
     if (worst === undefined) return [];
     const { example } = worst;
     const service = withFileDoubt(
@@ -263,7 +271,7 @@ function rowsOf(levels: readonly Level[], result: SurviveResult, language: Langu
 }
 
 /** Returns the loss of one domain that takes most offline, if the level's worst loss hides it by destroying some data. */
-function widestOutage({ failures, one }: Level, result: SurviveResult): WorstFailure | undefined {
+function widestOutage({ failures, one }: LevelFailures, result: SurviveResult): WorstFailure | undefined {
   if (one === undefined || one.example.lost === 0) return undefined;
   const [widest] = failures
     .filter(
@@ -277,7 +285,7 @@ function widestOutage({ failures, one }: Level, result: SurviveResult): WorstFai
  * Returns the worst loss of two domains that takes data offline but leaves PD and TiDB running. It needs a row only if
  * the level's worst pair hides it, by stopping PD or TiDB without losing data. Otherwise the result is undefined.
  */
-function worstDataOnlyPair({ name, failures, two }: Level): WorstFailure | undefined {
+function worstDataOnlyPair({ name, failures, two }: LevelFailures): WorstFailure | undefined {
   if (two === undefined || two.example.lost > 0 || !stopsService(two.example.service)) return undefined;
   const dataOnlyFailures = failures.filter(
     ({ unavailable, service }) => unavailable > 0 && !stopsService(service),

@@ -12,13 +12,13 @@ import type { Cluster, Resources } from '../../input/cluster/cluster';
 import { sharedConfig } from '../../input/config/component-maps';
 import { type ConfigMap, configContextOf } from '../../input/config/maps';
 import { isBeforeCatalogue } from '../../input/config/setting';
-import type { EffectiveConfig, Machine } from '../../input/config/validation/in-force';
+import type { EffectiveConfig, ProcessHardware } from '../../input/config/validation/in-force';
 import { pdChecks } from '../../input/config/validation/pd';
 import { tidbChecks } from '../../input/config/validation/tidb';
 import { tikvChecks } from '../../input/config/validation/tikv/checks';
 import { tlsKeys } from '../../input/config/validation/tikv/security';
 import {
-  type Refused,
+  type RefusedConfig,
   refusals,
   type Validation,
   validate,
@@ -70,7 +70,7 @@ interface RelevantEntries {
    * The last result for these entries, which is reused across keystrokes. `inputsKey` identifies the validation's
    * other inputs, such as the version and the hardware.
    */
-  cache?: { readonly inputsKey: string; readonly refused: readonly Refused[]; placed?: PlacedReports };
+  cache?: { readonly inputsKey: string; readonly refused: readonly RefusedConfig[]; placed?: PlacedReports };
 }
 
 /** The reports for cached refusals. Reports hold file positions, so they can go stale while the refusals stay valid. */
@@ -124,7 +124,7 @@ function membersOf({ component }: Server, cluster: Cluster, context: RuleContext
 }
 
 /** Returns the hardware that the member's process sees. An unknown value is NaN. */
-function machineOf({ resources }: Member): Machine {
+function machineOf({ resources }: Member): ProcessHardware {
   const memoryBytes = resources.memoryBytes?.value || Number.NaN;
   return {
     cores: resources.cpuCores?.value || Number.NaN,
@@ -146,8 +146,8 @@ function validateMembers(server: Server, cluster: Cluster, context: RuleContext)
   if (isBeforeCatalogue({ component, ...configContext })) return [];
   // A fragment or a TiDB Operator 2 group does not show whether the cluster has TLS, so assume that it may.
   const mayHaveTls = cluster.fragment || cluster.kind === 'operator-v2' || hasTls(cluster);
-  const sharedRefusalsCache = new Map<string, readonly Refused[]>();
-  const refusalsCache = new Map<string, readonly Refused[]>();
+  const sharedRefusalsCache = new Map<string, readonly RefusedConfig[]>();
+  const refusalsCache = new Map<string, readonly RefusedConfig[]>();
   const reportByEntry = new Map<ConfigEntry, Report>();
   let previousMember: Member | undefined;
   let inputsKey = '';
@@ -230,7 +230,7 @@ function hasSameHardware(a: Member, b: Member): boolean {
 /** Returns the effective settings. Later entries win. Empty values and keys that the version lacks are skipped. */
 function effectiveConfig(
   config: ConfigMap,
-  machine: Machine,
+  machine: ProcessHardware,
   entries: readonly ConfigEntry[],
 ): EffectiveConfig {
   const entryByKey = new Map<string, ConfigEntry>();
@@ -259,7 +259,7 @@ const relatedMessages = {
 
 /** Turns a refusal into a report at the entry `reportedEntry`. Other entries and hardware that it involves become related places. */
 function toReport(
-  refused: Refused,
+  refused: RefusedConfig,
   reportedEntry: ConfigEntry,
   { values, member, mapOf }: ValidatedMember,
 ): Report {

@@ -9,7 +9,7 @@ import type { ScalarNode } from '../../base/text/tree/node';
 import type { ConfigMap } from '../../input/config/maps';
 import { needsDecimalPoint } from '../../input/config/pd-decoding';
 import type { Setting } from '../../input/config/setting';
-import type { Change } from '../../input/config/validation/check';
+import type { SettingTrial } from '../../input/config/validation/check';
 import { durationMs, isRust, sizeBytes } from '../../input/config/value';
 import type { ConfigEntry } from '../../input/formats/keys';
 import { tomlSourceScalarOf } from '../../input/formats/operator/config/config';
@@ -173,7 +173,7 @@ export function boundFixes({ entry, key }: Setting, config: ConfigMap, amount: n
  * `config`.
  */
 export function changeFixes(
-  { key, value }: Change,
+  { key, value }: SettingTrial,
   entry: ConfigEntry | undefined,
   config: ConfigMap,
 ): readonly Fix[] {

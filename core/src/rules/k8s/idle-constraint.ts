@@ -1,12 +1,12 @@
 /** Reports spread constraints and required anti-affinities that do not select the Pods that they are meant for. */
 
 import { groupBy } from '../../base/collections/maps';
-import { type Arguments, tr } from '../../base/messages/message';
+import { type MessageArguments, tr } from '../../base/messages/message';
 import { removePair, setPath } from '../../base/text/edit/edit';
 import { asScalar, find, itemsAt, mapAt } from '../../base/text/tree/walk';
 import { meets, selects } from '../../engines/scheduler/selectors';
 import type { Cluster } from '../../input/cluster/cluster';
-import type { PodSet, Term } from '../../input/cluster/pod-set';
+import type { AffinityTerm, PodSet } from '../../input/cluster/pod-set';
 import { componentKey, groupKeys, instanceKey } from '../../input/formats/operator/pod-labels';
 import { choiceFix, listed } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
@@ -65,8 +65,8 @@ type Cause = Pick<Violation, 'template' | 'args'>;
 /** Returns why a term does not select its Pods although its selector looks right, or undefined if it looks wrong. */
 export function hiddenCauseOf(
   { spec, constraints }: PodSet,
-  term: Term,
-  names: Arguments[string],
+  term: AffinityTerm,
+  names: MessageArguments[string],
 ): Cause | undefined {
   if (term.uniqueKey) return { template: messages.unique, args: { names, key: term.uniqueKey } };
   const written = mapAt(spec, 'template', 'metadata', 'labels');
@@ -74,7 +74,11 @@ export function hiddenCauseOf(
   return lacking && { template: messages.template, args: { names, key: lacking.key } };
 }
 
-function unmetLabelOf({ constraints: { labels } }: PodSet, term: Term, names: Arguments[string]): Cause {
+function unmetLabelOf(
+  { constraints: { labels } }: PodSet,
+  term: AffinityTerm,
+  names: MessageArguments[string],
+): Cause {
   const unmet = term.selector?.find(
     (one) => one.operator === 'In' && labels.has(one.key) && !meets(one, labels.get(one.key)),
   );
@@ -90,10 +94,10 @@ function unmetLabelOf({ constraints: { labels } }: PodSet, term: Term, names: Ar
  * An anti-affinity may be meant for other Pods, so it counts only if it names the component. `k8s/no-spread` reports it if
  * nothing else spreads PD or TiKV.
  */
-function idleTerms(cluster: Cluster, set: PodSet): Term[] {
+function idleTerms(cluster: Cluster, set: PodSet): AffinityTerm[] {
   const { role, constraints, scheduling } = set;
   const isUnspread = (role === 'pd' || role === 'tikv') && constraints.spread.length === 0;
-  const isMeantForThem = (term: Term) =>
+  const isMeantForThem = (term: AffinityTerm) =>
     (hiddenCauseOf(set, term, '') ||
       term.selector?.some(
         ({ operator, values }) =>
@@ -106,7 +110,11 @@ function idleTerms(cluster: Cluster, set: PodSet): Term[] {
 }
 
 /** Returns the fix that makes a term select the Pods of these sets. */
-export function selectorFix(cluster: Cluster, sets: readonly [PodSet, ...PodSet[]], term: Term): Fix[] {
+export function selectorFix(
+  cluster: Cluster,
+  sets: readonly [PodSet, ...PodSet[]],
+  term: AffinityTerm,
+): Fix[] {
   const { labels, spread, namespace } = sets[0].constraints;
   const { map, selector, namespaces } = term;
   const unmet = selector?.filter((one) => !meets(one, labels.get(one.key)));

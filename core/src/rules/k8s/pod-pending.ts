@@ -8,7 +8,7 @@ import { find } from '../../base/text/tree/walk';
 import { printHardwareBytes, printNumber } from '../../base/units/print';
 import { eligibleNodes, nodeCount } from '../../engines/scheduler/bounds';
 import { isByHost, refusalOfEmpty } from '../../engines/scheduler/filters';
-import type { Refusal } from '../../engines/scheduler/model';
+import type { SchedulingRefusal } from '../../engines/scheduler/model';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { isZoneKey } from '../../input/formats/operator/scheduling';
@@ -62,7 +62,7 @@ const reasons = {
   ),
   affinity: tr('no {level} that is left has a Pod that this affinity asks for'),
   spread: tr('the Nodes have fewer values of {key} than minDomains asks for'),
-} satisfies Record<Refusal['filter'], unknown>;
+} satisfies Record<SchedulingRefusal['filter'], unknown>;
 
 /** The reasons that differ for the single Pod of the discovery service. */
 const discoveryReasons = {
@@ -128,7 +128,7 @@ function tolerationFix({ kubernetes }: Cluster, { set }: PendingDiscovery): Fix[
 type Pods = Pick<PodSet, 'container' | 'constraints'>;
 
 function placeOf(
-  { filter, term }: Refusal,
+  { filter, term }: SchedulingRefusal,
   { container, constraints }: Pods,
   sets: readonly Pods[],
 ): Place | undefined {
@@ -142,7 +142,7 @@ function placeOf(
 }
 
 function reasonOf(
-  { filter, term, taint, emptiest = [] }: Refusal,
+  { filter, term, taint, emptiest = [] }: SchedulingRefusal,
   { constraints }: Pods,
   templates = reasons,
 ): Message {

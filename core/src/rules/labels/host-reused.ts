@@ -3,7 +3,7 @@ import { setLabels } from '../../edits/label-edits';
 import { type Instance, isStore, type Label } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { RuleContext } from '../context';
-import { byMachine, domainsOf, type Level, type LocatedStore, labelOf } from '../locations';
+import { byMachine, domainsOf, type LocatedStore, type LocationLabel, labelOf } from '../locations';
 import { choiceFix, listed, related, relatedForFirstFew } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
 import { addressLabelOf } from './store-fixes';
@@ -66,7 +66,7 @@ const messages = {
 };
 
 function* violationFor(
-  finest: Level,
+  finest: LocationLabel,
   machines: readonly StoreLabel[],
   context: RuleContext,
 ): Generator<Violation> {

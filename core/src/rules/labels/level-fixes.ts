@@ -11,7 +11,7 @@ import { isZoneKey } from '../../input/formats/operator/scheduling';
 import { describeCluster } from '../../model/description/describe';
 import type { RuleContext } from '../context';
 import { podSetsOf } from '../k8s/pod-sets';
-import { type Level, labelOf } from '../locations';
+import { type LocationLabel, labelOf } from '../locations';
 import { choiceFix, triedFix } from '../messages';
 import type { Edit, Fix } from '../rule';
 import { onKubernetes } from '../settings';
@@ -63,7 +63,7 @@ export function levelsFix(cluster: Cluster, context: RuleContext, levels: readon
 }
 
 /** Returns the edits that rename a level. PD does not start unless `isolation-level` follows. */
-export function renameLevel({ replication }: Cluster, { name, at }: Level, newName: string): Edit[] {
+export function renameLevel({ replication }: Cluster, { name, at }: LocationLabel, newName: string): Edit[] {
   const isolation = asScalar(replication.isolationLevelNode);
   return (isolation?.text === name ? [at, isolation] : [at]).map((one) => replaceWord(one, name, newName));
 }

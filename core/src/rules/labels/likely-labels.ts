@@ -5,7 +5,7 @@ import { setLabels } from '../../edits/label-edits';
 import type { Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { subnetOf } from '../../input/cluster/subnets';
-import { type Level, labelOf } from '../locations';
+import { type LocationLabel, labelOf } from '../locations';
 import { choiceFix, maxChoices } from '../messages';
 import type { Fix } from '../rule';
 
@@ -18,7 +18,7 @@ const title = tr('Add the labels {labels}');
  */
 export function likelyLabelFixes(
   store: Instance,
-  missingLevels: readonly Level[],
+  missingLevels: readonly LocationLabel[],
   stores: readonly Instance[],
 ): Fix[] {
   const host = store.host?.value ?? '';
@@ -57,6 +57,9 @@ export function likelyLabelFixes(
 }
 
 /** Returns the question for the coarsest level that a store lacks. */
-export function unknownPlaceOf({ host }: Instance, [level]: readonly Level[]): UnknownPlace | undefined {
+export function unknownPlaceOf(
+  { host }: Instance,
+  [level]: readonly LocationLabel[],
+): UnknownPlace | undefined {
   return level && host && { level: level.name, machine: host.value };
 }

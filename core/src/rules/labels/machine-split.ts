@@ -2,7 +2,7 @@ import { tr } from '../../base/messages/message';
 import { setLabelValue } from '../../edits/label-edits';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { rankOf } from '../../input/cluster/level-names';
-import { byMachine, type Level, labelOf } from '../locations';
+import { byMachine, type LocationLabel, labelOf } from '../locations';
 import { choiceFix, related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { coarserByMachines } from './nesting';
@@ -57,7 +57,10 @@ function onOneMachine(stores: readonly Instance[]): boolean {
  * Returns the levels to compare. A scale-out file that is checked without its cluster's topology has no levels. The
  * label keys with well-known location names, such as `zone`, are then used.
  */
-function levelsToCompare(machineStores: readonly Instance[], levels: readonly Level[]): readonly string[] {
+function levelsToCompare(
+  machineStores: readonly Instance[],
+  levels: readonly LocationLabel[],
+): readonly string[] {
   if (levels.length > 0) return levels.map(({ name }) => name);
   const keys = new Set(machineStores.flatMap((store) => store.labels.map(({ key }) => key)));
   return [...keys].filter((key) => rankOf(key) !== undefined);

@@ -5,7 +5,7 @@ import { isTemplate } from '../../base/text/yaml/templates';
 import { addLabels } from '../../edits/label-edits';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { findPath } from '../../input/formats/keys';
-import { type Level, type LocatedStore, labelOf } from '../locations';
+import { type LocatedStore, type LocationLabel, labelOf } from '../locations';
 import { listed, related, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { onKubernetes } from '../settings';
@@ -35,7 +35,10 @@ export const missingLevel: Rule = {
  * Reports each store that lacks a location label. Two cases are left to other rules: no store has the label, or the
  * store has misspelt its key.
  */
-function* checkStores(located: readonly LocatedStore[], levels: readonly Level[]): Generator<Violation> {
+function* checkStores(
+  located: readonly LocatedStore[],
+  levels: readonly LocationLabel[],
+): Generator<Violation> {
   const stores = located.map(({ instance }) => instance);
   const isLevelUsed = levels.map((_, index) => located.some(({ labels }) => labels[index] !== undefined));
   for (const { instance, labels } of located) {
@@ -66,7 +69,11 @@ const messages = {
   example: tr('{store} has {key}: {value}.'),
 };
 
-function violation(store: Instance, missingLevels: readonly Level[], stores: readonly Instance[]): Violation {
+function violation(
+  store: Instance,
+  missingLevels: readonly LocationLabel[],
+  stores: readonly Instance[],
+): Violation {
   const examples = missingLevels.flatMap((level) => exampleFor(store, level, stores) ?? []);
   return {
     at: store.head,
@@ -89,7 +96,7 @@ function violation(store: Instance, missingLevels: readonly Level[], stores: rea
 /** Returns a fix that copies the missing labels from the machine's other stores, if they all have the same values. */
 function copyFromMachineFix(
   store: Instance,
-  missingLevels: readonly Level[],
+  missingLevels: readonly LocationLabel[],
   stores: readonly Instance[],
 ): Fix[] {
   const storesOnMachine = stores.filter(
@@ -113,7 +120,7 @@ function copyFromMachineFix(
 /** Finds a store that has a label for this level, preferably on the same machine. Returns the store and its label. */
 function exampleFor(
   store: Instance,
-  level: Level,
+  level: LocationLabel,
   stores: readonly Instance[],
 ): { readonly owner: Instance; readonly label: Label } | undefined {
   let firstExample: { readonly owner: Instance; readonly label: Label } | undefined;

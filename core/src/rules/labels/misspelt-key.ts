@@ -1,7 +1,7 @@
 import { tr } from '../../base/messages/message';
 import { keyPlace, renameLabelKey } from '../../edits/label-edits';
 import type { Instance, Label } from '../../input/cluster/cluster';
-import type { Level } from '../locations';
+import type { LocationLabel } from '../locations';
 import { related, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { misspeltKey } from './misspelt';
@@ -31,7 +31,7 @@ export const misspeltLabel: Rule = {
   },
 };
 
-function violation(instance: Instance, label: Label, level: Level): Violation {
+function violation(instance: Instance, label: Label, level: LocationLabel): Violation {
   const args = { key: label.key, meant: level.name, instance: instance.id };
   return {
     at: keyPlace(label),

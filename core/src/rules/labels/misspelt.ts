@@ -4,14 +4,18 @@ import { nearest } from '../../base/findings/nearest';
 import { isTemplate } from '../../base/text/yaml/templates';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { rankOf } from '../../input/cluster/level-names';
-import { type Level, type Locations, labelOf } from '../locations';
+import { type LocationLabel, type Locations, labelOf } from '../locations';
 import { isLabelKey } from './key-pattern';
 
 /**
  * Returns the label whose key looks like a typo for `level`, if the store lacks `level`. Keys that are levels
  * themselves are skipped.
  */
-export function misspeltKey(store: Instance, level: string, levels: readonly Level[]): Label | undefined {
+export function misspeltKey(
+  store: Instance,
+  level: string,
+  levels: readonly LocationLabel[],
+): Label | undefined {
   // A level name that TiKV rejects cannot be the intended spelling.
   if (!isLabelKey(level) || store.labels.some((label) => label.key === level)) return undefined;
   const levelNames = new Set(levels.map(({ name }) => name));
@@ -24,7 +28,7 @@ export function misspeltKey(store: Instance, level: string, levels: readonly Lev
 }
 
 /** Returns the levels that no store has, not even misspelt. */
-export function unusedLevels({ levels, stores }: Locations): Level[] {
+export function unusedLevels({ levels, stores }: Locations): LocationLabel[] {
   return levels.filter(
     ({ name }) =>
       !isTemplate(name) &&

@@ -1,6 +1,6 @@
 import { tr } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import type { Level } from '../locations';
+import type { LocationLabel } from '../locations';
 import { choiceFix, related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { belongsBefore, coarserByMachines, coarserByName, coarseToFine, isOrdered } from './nesting';
@@ -36,7 +36,12 @@ const messages = {
   reorder: tr('Order the levels: {levels}'),
 };
 
-function violation(cluster: Cluster, tikv: readonly Instance[], fine: Level, coarse: Level): Violation {
+function violation(
+  cluster: Cluster,
+  tikv: readonly Instance[],
+  fine: LocationLabel,
+  coarse: LocationLabel,
+): Violation {
   const { locationLabels, locationLabelPlaces } = cluster.replication;
   const sortedLevels = coarseToFine(locationLabels.value, tikv);
   const args = { fine: fine.name, coarse: coarse.name, levels: `[${sortedLevels.join(', ')}]` };

@@ -5,7 +5,7 @@ import { hostLabelOf } from '../../input/cluster/address';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { RuleContext } from '../context';
-import { byMachine, type Domain, labelOf } from '../locations';
+import { byMachine, labelOf, type StoreDomain } from '../locations';
 import { choiceFix, related, relatedForFirstFew } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { findSetting, isTiUP } from '../settings';
@@ -115,7 +115,7 @@ function hostLabelEdits(stores: readonly Instance[]): Edit[] {
 }
 
 /** Returns true if the domain has several machines, and one of them has several stores. */
-function mixesSharedAndOtherMachines({ stores }: Domain): boolean {
+function mixesSharedAndOtherMachines({ stores }: StoreDomain): boolean {
   if (stores.length < 3) return false;
   const machines = new Set(stores.map(({ instance }) => instance.host?.value));
   return machines.size > 1 && machines.size < stores.length;

@@ -1,6 +1,6 @@
 import { append } from '../../base/collections/maps';
 import { rememberedEach } from '../../base/collections/remembered';
-import type { Group } from '../../base/collections/remembered-groups';
+import type { NonEmptyGroup } from '../../base/collections/remembered-groups';
 import type { Fix } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
 import { removeBranch } from '../../base/text/edit/remove-branch';
@@ -10,7 +10,7 @@ import type { Cluster, Instance, Label } from '../../input/cluster/cluster';
 import { rankOf } from '../../input/cluster/level-names';
 import { findBelow, holderOf } from '../../input/formats/keys';
 import type { RuleContext } from '../context';
-import { type Level, type Locations, labelOf } from '../locations';
+import { type LocationLabel, type Locations, labelOf } from '../locations';
 import { choiceFix, listed, related, relatedForFirstFew, safeFix, triedFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { isLabelKey } from './key-pattern';
@@ -47,7 +47,10 @@ interface StoreLabel {
  * Returns the labels whose key is not a level, grouped by key. A key that differs from a level only in case is
  * included, because TiUP, unlike PD, is case-sensitive.
  */
-function unknownByKey(stores: readonly Instance[], locations: Locations): readonly Group<StoreLabel>[] {
+function unknownByKey(
+  stores: readonly Instance[],
+  locations: Locations,
+): readonly NonEmptyGroup<StoreLabel>[] {
   const levelNames = new Set(locations.levels.map((level) => level.name));
   const byKey = new Map<string, [StoreLabel, ...StoreLabel[]]>();
   const hasUnknownKey = ({ labels }: Instance) => labels.some(({ key }) => !levelNames.has(key));
@@ -79,7 +82,11 @@ const messages = {
   remove: tr('Remove the label {key} from the stores'),
 };
 
-function violation(storeLabels: Group<StoreLabel>, locations: Locations, isDeployed: boolean): Violation {
+function violation(
+  storeLabels: NonEmptyGroup<StoreLabel>,
+  locations: Locations,
+  isDeployed: boolean,
+): Violation {
   const { levels } = locations;
   const [first, ...others] = storeLabels;
   const { key } = first.label;
@@ -115,7 +122,7 @@ function violation(storeLabels: Group<StoreLabel>, locations: Locations, isDeplo
  * level. Synonyms have the same `rankOf`. The fixes are not marked as safe, because the label's values may mean
  * something else.
  */
-function synonymFixes(storeLabels: readonly StoreLabel[], levels: readonly Level[]): Fix[] {
+function synonymFixes(storeLabels: readonly StoreLabel[], levels: readonly LocationLabel[]): Fix[] {
   // Offer no fix if a store has a second unknown key, because it is then unclear which key stands for which level.
   const isOnlyUnknownKey = ({ store, label }: StoreLabel) =>
     store.labels.every(({ key }) => key === label.key || levels.some(({ name }) => name === key));
@@ -133,7 +140,7 @@ function renameKeys(storeLabels: readonly StoreLabel[], meant: string, makeFix: 
 }
 
 /** Returns the fixes for a key that resembles no level: it stands for a level that its stores lack, is a new one, or goes. */
-function otherFixes(storeLabels: Group<StoreLabel>, cluster: Cluster, context: RuleContext): Fix[] {
+function otherFixes(storeLabels: NonEmptyGroup<StoreLabel>, cluster: Cluster, context: RuleContext): Fix[] {
   const { key } = storeLabels[0].label;
   const levels = cluster.replication.locationLabels.value;
   const lacking = levels.filter((level) => storeLabels.every(({ store }) => !labelOf(store, level)));

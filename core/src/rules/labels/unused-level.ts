@@ -2,7 +2,7 @@ import { tr } from '../../base/messages/message';
 import type { Cluster } from '../../input/cluster/cluster';
 import { levelNamed } from '../../input/cluster/level-names';
 import type { RuleContext } from '../context';
-import type { Level } from '../locations';
+import type { LocationLabel } from '../locations';
 import { related, safeFix, triedFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { isTiUP } from '../settings';
@@ -45,7 +45,7 @@ const messages = {
   rename: tr('Replace {level} by {key}'),
 };
 
-function violation(level: Level, cluster: Cluster, context: RuleContext): Violation {
+function violation(level: LocationLabel, cluster: Cluster, context: RuleContext): Violation {
   const { locations, tikv } = context;
   const replacementKey = keyInPlaceOfLevel(locations);
   const owner = tikv.find((store) => store.labels.some((label) => label.key === replacementKey));

@@ -9,7 +9,7 @@ import { possiblePdLeaders } from '../../model/network/pd-leader';
 import { differsNoticeably, isServing, meanWaitsOf, writeWaitsByPdSite } from '../../model/network/waits';
 import type { RuleContext } from '../context';
 import { topPlacementLevel } from '../labels/levels';
-import { type Domain, domainName } from '../locations';
+import { domainName, type StoreDomain } from '../locations';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
 
@@ -77,7 +77,7 @@ function memberBesideRemoteStores(cluster: Cluster, context: RuleContext): Viola
   );
 }
 
-function hasRaisedTimeouts({ stores }: Domain): boolean {
+function hasRaisedTimeouts({ stores }: StoreDomain): boolean {
   return stores.every(({ instance }) => raisedTimeoutPlace(instance) !== undefined);
 }
 
@@ -90,7 +90,7 @@ export function raisedTimeoutPlace({ config }: Instance): Place | undefined {
 function memberIn(
   context: RuleContext,
   members: readonly Instance[],
-  { stores, level }: Domain,
+  { stores, level }: StoreDomain,
 ): Instance | undefined {
   // A domain's key is its label values in lower case, one on each line.
   const domainKey = stores[0].domainKeys[level];

@@ -7,7 +7,7 @@ import { defaultCopyBounds } from '../../answers/judge/default-copies';
 import { sum } from '../../base/collections/sum';
 import { tr } from '../../base/messages/message';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
-import type { Rule as PlacementRule } from '../../engines/placement/model/rule';
+import type { PdRule } from '../../engines/placement/model/rule';
 import { removalFix } from '../messages';
 import { rulesOfRuleFiles } from '../placement-sets';
 import { ruleStoresOf } from '../placement-stores';
@@ -42,7 +42,7 @@ export const ruleNoFirstCopy: Rule = {
 };
 
 /** Returns true if two rules of one group place the same keys, and PD fills `other` first. */
-function comesBefore(other: PlacementRule, rule: PlacementRule): boolean {
+function comesBefore(other: PdRule, rule: PdRule): boolean {
   return (
     !rule.override &&
     other.groupId === rule.groupId &&

@@ -1,5 +1,5 @@
 import { tr } from '../../base/messages/message';
-import type { Rule as PdRule } from '../../engines/placement/model/rule';
+import type { PdRule } from '../../engines/placement/model/rule';
 import { domainName, firstSplittingLevel } from '../locations';
 import { listed } from '../messages';
 import { rulesOfRuleFiles } from '../placement-sets';

@@ -5,9 +5,9 @@ import { firstToken } from '../../base/text/tree/walk';
 import { monthDays } from '../../base/units/day';
 import type { WorkloadEvent } from '../../input/formats/plan/workload-event';
 import { describeCluster } from '../../model/description/describe';
-import type { Series } from '../../model/sizing/forecast/forecast';
+import type { ForecastSeries } from '../../model/sizing/forecast/forecast';
 import { partlyScaled, turningDays } from '../../model/sizing/forecast/growing';
-import type { End } from '../../model/sizing/intervals';
+import type { IntervalEnd } from '../../model/sizing/intervals';
 import type { Rule } from '../rule';
 
 const messages = {
@@ -28,7 +28,7 @@ export const eventBelowZero: Rule = {
     if (!plan?.workload.events?.some((event) => deletes(event) || lowersQps(event))) return;
     const { forecast, sheet } = describeCluster(cluster, plan).demand;
     // A size on disk includes a part that does not follow the data, and the user may delete all of that size.
-    const left = ({ amount }: WorkloadEvent, factor: number, end: End) =>
+    const left = ({ amount }: WorkloadEvent, factor: number, end: IntervalEnd) =>
       amount?.kind === 'sizeOnDisk' ? partlyScaled(sheet, 'stored', factor, end) : factor;
     const [ofData, ofQueries] = [
       firstBelowZero(forecast.data, deletes, left),
@@ -44,9 +44,9 @@ export const eventBelowZero: Rule = {
  * all its ends are.
  */
 function firstBelowZero(
-  { at, events }: Series,
+  { at, events }: ForecastSeries,
   lowers: (event: WorkloadEvent) => boolean,
-  left: (event: WorkloadEvent, factor: number, end: End) => number,
+  left: (event: WorkloadEvent, factor: number, end: IntervalEnd) => number,
 ): WorkloadEvent | undefined {
   const candidates = events.filter(({ event }) => lowers(event)).sort((a, b) => a.firstDay - b.firstDay);
   for (const day of turningDays(events).sort((a, b) => a - b)) {

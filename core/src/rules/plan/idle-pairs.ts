@@ -8,7 +8,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { idleCauseOf, meetsNeed } from '../../input/formats/plan/key-facts';
 import { planKeys } from '../../input/formats/plan/keys';
 import { sizeKeys } from '../../input/formats/plan/other-sizes';
-import type { Plan, Table } from '../../input/formats/plan/plan';
+import type { Plan, PlannedTable } from '../../input/formats/plan/plan';
 import { type KeySpec, stepsOf } from '../../input/formats/schema/key-spec';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
 import { isClustered } from '../../model/sizing/tables/bytes';
@@ -74,7 +74,7 @@ function idlePrices(cluster: Cluster, plan: Plan): IdleKey[] {
 }
 
 /** Reports a table's `clustered` setting as idle if the table's `primary` setting overrides it. */
-function overriddenTableKeys(table: Table, index: number): IdleKey[] {
+function overriddenTableKeys(table: PlannedTable, index: number): IdleKey[] {
   if (table.clustered === undefined || table.clustered.value === isClustered(table)) return [];
   return [
     {
@@ -86,7 +86,7 @@ function overriddenTableKeys(table: Table, index: number): IdleKey[] {
 }
 
 /** Reports a table's `keyType` as idle unless its key is AUTO_INCREMENT. The type decides only whether AUTO_RANDOM is advised. */
-function idleKeyType({ primary }: Table, index: number): IdleKey[] {
+function idleKeyType({ primary }: PlannedTable, index: number): IdleKey[] {
   const path = ['workload', 'tables', index, 'keyType'];
   return primary?.value === 'auto_increment'
     ? []

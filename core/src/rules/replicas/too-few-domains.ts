@@ -6,7 +6,7 @@
 import { maxCopiesInOneDomain, survivesAnyOneDomain } from '../../answers/judge/by-counts';
 import { tr } from '../../base/messages/message';
 import { isolationIndex, placedByNodes, topPlacementLevel } from '../labels/levels';
-import { type Domain, domainName, domainPlace, firstSplittingLevel } from '../locations';
+import { domainName, domainPlace, firstSplittingLevel, type StoreDomain } from '../locations';
 import { listed, related, relatedForFirstFew } from '../messages';
 import { rulesOfRuleFiles } from '../placement-sets';
 import type { Rule } from '../rule';
@@ -31,7 +31,7 @@ export const tooFewDomains: Rule = {
     // Skip the level that is PD's `isolation-level`. PD never puts two copies in one domain there, and
     // `labels/isolation-domains` reports the copies that are then missing.
     if (isolationIndex(cluster, context) === level.index) return;
-    const nameOf = (domain: Domain) => domainName(locations, domain);
+    const nameOf = (domain: StoreDomain) => domainName(locations, domain);
     const isRequiredByPlan = cluster.survive?.value.toLowerCase() === level.name.toLowerCase();
     // Rules that send copies to chosen places have their own counts, which `survive` judges.
     const isPlacedOnPurpose = rulesOfRuleFiles(cluster).some(

@@ -7,7 +7,7 @@ import { sum } from '../../base/collections/sum';
 import { tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { topPlacementLevel } from '../labels/levels';
-import { type Domain, domainName, domainPlace } from '../locations';
+import { domainName, domainPlace, type StoreDomain } from '../locations';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 
@@ -25,7 +25,7 @@ export const unequalDomains: Rule = {
     if (domains?.length !== replicas) return;
     const bytesByDomain = domains.map(diskBytesOf);
     const areDisksKnown = bytesByDomain.every((size) => size !== undefined);
-    const sizeOf = (domain: Domain) =>
+    const sizeOf = (domain: StoreDomain) =>
       areDisksKnown ? (bytesByDomain[domains.indexOf(domain)] ?? 0) : domain.stores.length;
     const bySize = domains.toSorted((a, b) => sizeOf(a) - sizeOf(b));
     const [smallest, largest] = [bySize[0], bySize.at(-1)];
@@ -48,7 +48,7 @@ export const unequalDomains: Rule = {
 };
 
 /** Returns the size of all disks of a domain, or undefined if one is not known. */
-function diskBytesOf({ stores }: Domain): number | undefined {
+function diskBytesOf({ stores }: StoreDomain): number | undefined {
   if (stores.some(({ instance }) => instance.resources.diskBytes === undefined)) return undefined;
   return sum(stores.map(({ instance }) => instance.resources.diskBytes?.value ?? 0));
 }

@@ -1,6 +1,6 @@
 import { sum } from '../../base/collections/sum';
 import { tr } from '../../base/messages/message';
-import type { Table } from '../../input/formats/plan/plan';
+import type { PlannedTable } from '../../input/formats/plan/plan';
 import { withStatedReplicas } from '../../model/description/tiflash/replicas';
 import type { Rule } from '../rule';
 
@@ -31,6 +31,6 @@ export const manyTables: Rule = {
 };
 
 /** Returns the number of placement rules that a table's TiFlash replicas need: one for each partition. */
-function ruleCountOf({ partitions }: Table): number {
+function ruleCountOf({ partitions }: PlannedTable): number {
   return Math.max(1, partitions?.value ?? 1);
 }

@@ -6,7 +6,7 @@ import { mapAt } from '../../base/text/tree/walk';
 import { isUnder } from '../../input/cluster/apply-plan';
 import { findPath } from '../../input/formats/keys';
 import { givesDisk } from '../../input/formats/plan/machine-types';
-import type { Disk, Plan } from '../../input/formats/plan/plan';
+import type { Plan, PlanDiskEntry } from '../../input/formats/plan/plan';
 import { type EffectiveInstance, hostOf, idOf, placeOf, textOf } from '../../input/formats/tiup/effective';
 import { related } from '../messages';
 import type { Rule } from '../rule';
@@ -48,7 +48,7 @@ export const smallFirstDisk: Rule = {
 };
 
 /** Returns the planned disk of each data directory. Returns undefined if one has no disk, or if two share a disk. */
-function dataDisksOf(instance: EffectiveInstance, plan: Plan): readonly Disk[] | undefined {
+function dataDisksOf(instance: EffectiveInstance, plan: Plan): readonly PlanDiskEntry[] | undefined {
   const dirs = textOf(instance.values, 'data_dir').split(',');
   // As in sizing, use the machine's own disks, or else those of its component, or else the default ones.
   const hardwareCandidates = [

@@ -14,7 +14,7 @@ import { Influence } from '../../engines/placement/operator/influence';
 import { balanceLeader } from '../../engines/placement/schedulers/balance-leader';
 import { RegionBalancer } from '../../engines/placement/schedulers/balance-region';
 import { evictLeader } from '../../engines/placement/schedulers/evict-leader';
-import { allKeys, type Scheduling, searchSome } from '../../engines/placement/schedulers/scheduling';
+import { allKeys, type SchedulerRound, searchSome } from '../../engines/placement/schedulers/scheduling';
 import { tolerantRatio } from '../../engines/placement/score/tolerance';
 import type { Timing } from './pace';
 import { type AppliedOperator, runOperator, storesOfMove } from './patrol';
@@ -183,7 +183,7 @@ function leadersOf(world: World): { readonly leaders: readonly number[]; readonl
 }
 
 /** Returns the inputs of one round of a scheduler. */
-function roundOf(world: World, view: ClusterView, choose: Choose): Scheduling {
+function roundOf(world: World, view: ClusterView, choose: Choose): SchedulerRound {
   return {
     view,
     regions: world.drawn(choose),

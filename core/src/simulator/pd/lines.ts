@@ -5,7 +5,7 @@ import type { Description } from '../../model/description/describe';
 import { type Lane, lanesOf } from '../../model/network/lanes';
 
 /** A snapshot from one store to another, by their indexes. */
-export interface Snapshot {
+export interface SnapshotTransfer {
   readonly sender: number;
   readonly target: number;
   readonly bytes: number;
@@ -25,7 +25,7 @@ export class Lines {
   }
 
   /** Queues a snapshot on its lanes. Returns when it can start, and how long it takes. Both are 0 if no link limits it. */
-  send({ sender, target, bytes }: Snapshot, nowMs: number): { fromMs: number; ms: number } {
+  send({ sender, target, bytes }: SnapshotTransfer, nowMs: number): { fromMs: number; ms: number } {
     const slot = { fromMs: 0, ms: 0 };
     for (const [index, { carries, bandwidth }] of this.lanes.entries()) {
       if (!carries(sender, target)) continue;
@@ -37,7 +37,7 @@ export class Lines {
   }
 
   /** Returns the lane that these snapshots keep busy longest, with that time. */
-  busiestFor(snapshots: readonly Snapshot[]): { lane: Lane; busyMs: number } | undefined {
+  busiestFor(snapshots: readonly SnapshotTransfer[]): { lane: Lane; busyMs: number } | undefined {
     const bytesOn = ({ carries }: Lane) =>
       sum(snapshots.map(({ sender, target, bytes }) => (carries(sender, target) ? bytes : 0)));
     return this.lanes

@@ -16,14 +16,14 @@ export interface Election {
 }
 
 /** Returns true if two stores, given by id, can reach each other. */
-export type Reaches = (one: number, other: number) => boolean;
+export type CanReach = (one: number, other: number) => boolean;
 
 /**
  * Elects leaders where needed, and returns the changes. A leader must reach a majority of its Region's voters. If no
  * peer does, the Region has no leader. Witnesses are never chosen, since they would hand over leadership at once. Pass
  * `reaches` to model a network partition.
  */
-export function elect(world: World, random: RandomStream, reaches?: Reaches): Election[] {
+export function elect(world: World, random: RandomStream, reaches?: CanReach): Election[] {
   const elections: Election[] = [];
   for (const before of world.regions) {
     const { leader, peers } = before;

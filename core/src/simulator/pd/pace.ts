@@ -18,7 +18,7 @@ import type { DescribedStore } from '../../model/description/stores';
 import { roundedUpBandwidth } from '../../model/network/links';
 import type { StoreSpeed } from '../../model/sizing/store-speeds';
 import { initialSize, type RegionScale } from './holdings';
-import { Lines, type Snapshot } from './lines';
+import { Lines, type SnapshotTransfer } from './lines';
 
 /**
  * The time that an operator spends waiting for heartbeats between its steps. It is our estimate from PD's push
@@ -61,7 +61,7 @@ export interface Move {
 }
 
 /** A bottleneck of moves: a setting or a part of the hardware, its value, and the number of stores on which it applies. */
-export interface Limit {
+export interface PaceLimit {
   readonly name:
     | 'add-peer'
     | 'remove-peer'
@@ -265,10 +265,10 @@ export class Pace implements Timing {
   }
 
   /** Returns the bottleneck of these moves: the limit that is busy longest. */
-  limitOf(moves: readonly Move[]): Limit | undefined {
+  limitOf(moves: readonly Move[]): PaceLimit | undefined {
     const transfers = moves.filter(({ target }) => target >= 0);
     // Returns, for each store on one side of the moves, its limit and how long the moves keep that limit busy.
-    const byStore = (name: Limit['name'], side: 'target' | 'source' | 'sender') => {
+    const byStore = (name: PaceLimit['name'], side: 'target' | 'source' | 'sender') => {
       // How much each store moves: Regions for a store limit, and bytes for snapshots. Both are relative to the initial
       // size of a simulated Region.
       const amounts = new Map<number, number>();
@@ -315,7 +315,7 @@ export class Pace implements Timing {
     return { name: 'link', value: bandwidth, stores: 0, link: { between, enough } };
   }
 
-  private snapshotOf({ sender, target, size }: Move): Snapshot {
+  private snapshotOf({ sender, target, size }: Move): SnapshotTransfer {
     return { sender, target, bytes: this.described.data.copyBytes * this.weight * size.bytes };
   }
 
@@ -334,7 +334,7 @@ export class Pace implements Timing {
   }
 
   /** Returns what sets that rate. In a tie it is the hardware, because a higher setting would not help. */
-  private snapshotLimitAt(storeIndex: number): Limit['name'] {
+  private snapshotLimitAt(storeIndex: number): PaceLimit['name'] {
     const [rate, speed] = [this.snapshotRateAt(storeIndex), this.speeds[storeIndex]];
     if (speed !== undefined && speed.bytesPerSecond <= rate) return speed.limit;
     if (rate === this.described.snapshotBytesPerSecond) return 'snapshots';

@@ -8,7 +8,7 @@ import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';
 import { balanceRegions } from './balance';
 import { InTurns } from './in-turns';
-import { type Layout, layingOut, sampleSize } from './layout/regions';
+import { layingOut, type RegionLayout, sampleSize } from './layout/regions';
 import { elect, reportDown } from './outage';
 import { Pace } from './pace';
 import { Patrol } from './patrol';
@@ -42,10 +42,10 @@ export class Refill {
   /** A layout is the set of sampled Regions. Without `givenLayout`, the default layout is built on first use. */
   constructor(
     private readonly described: Description,
-    private readonly givenLayout?: Layout,
+    private readonly givenLayout?: RegionLayout,
   ) {}
 
-  get layout(): Layout {
+  get layout(): RegionLayout {
     return this.givenLayout ?? toEnd(defaultLayout(this.described));
   }
 
@@ -151,7 +151,7 @@ export class Refill {
 }
 
 /** Sorts Regions by their relative position within their class, so that every stretch has its share of each class. */
-function mixed(ids: readonly number[], { classes }: Layout): number[] {
+function mixed(ids: readonly number[], { classes }: RegionLayout): number[] {
   return [...groupBy(ids, (id) => classes[id - 1]).values()]
     .flatMap((ofClass) => ofClass.map((id, index) => ({ id, position: (index + 0.5) / ofClass.length })))
     .sort((a, b) => a.position - b.position)
@@ -170,6 +170,6 @@ function hasFullDisk(world: World): boolean {
  * Returns the sampled Regions that the `survive` command repairs. It yields every few milliseconds, and caches the
  * result.
  */
-export function defaultLayout(described: Description): Generator<void, Layout> {
+export function defaultLayout(described: Description): Generator<void, RegionLayout> {
   return layingOut(described, sampleSize(described.stores.length));
 }

@@ -15,7 +15,7 @@ import { storeDisks } from '../../model/disks/account/store-disks';
 import { assumedCapacityOf } from './assumed-fill';
 import { Effort } from './effort';
 import { addToHoldings, emptyHoldings, initialSize, type RegionScale, type StoreHoldings } from './holdings';
-import { initialSizesOf, type Layout, regionMib, withSize } from './layout/regions';
+import { initialSizesOf, type RegionLayout, regionMib, withSize } from './layout/regions';
 import { LimitRoom } from './limit-room';
 import type { Move, Timing } from './pace';
 import { figuresAfter, initialFigures, type StoreFigures } from './store-figures';
@@ -66,7 +66,7 @@ export class World {
   /** Without `limits`, every store can receive and give up any number of copies. */
   constructor(
     private described: Description,
-    layout: Layout,
+    layout: RegionLayout,
     limits?: Pick<Timing, 'canReceive' | 'canGive'>,
   ) {
     const { stores } = described;

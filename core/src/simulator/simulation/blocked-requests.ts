@@ -10,7 +10,7 @@ import { refusesWritesWith } from '../../model/disks/account/limits';
 import { refusingStores } from '../../model/disks/fills';
 import type { Faults } from './faults';
 import type { Pd } from './pd';
-import type { Replication } from './replication';
+import type { SimulatedReplication } from './replication';
 import type { Failure } from './script/script';
 
 /** Shares of all requests, 0..1. */
@@ -40,7 +40,7 @@ export function blockedRequestsOf(
   { world, described }: Pd,
   faults: Faults,
   serving: readonly Node[],
-  replication: Replication | undefined,
+  replication: SimulatedReplication | undefined,
   filledByWrites: Iterable<Node> = [],
 ): BlockedRequests {
   const { writeShare } = described.requests;

@@ -13,7 +13,7 @@ const maxSamples = 160;
  * Records some figures at regular intervals, for a duration that is not known in advance. When there are too many
  * samples, it drops every other one and doubles the spacing.
  */
-export class Curve<Figures> {
+export class CurveRecorder<Figures> {
   private samples: Timed<Figures>[] = [];
   private readonly pinned: Timed<Figures>[] = [];
   private spacingMs = 1000;

@@ -1,13 +1,13 @@
 import { presplit, scatter } from '../writes/presplit';
-import type { DataChange } from './script/script';
-import type { Progress, Stage } from './stage';
+import type { ScriptedDataChange } from './script/script';
+import type { OperationProgress, Stage } from './stage';
 
 /**
  * Starts an operation that writes, drops, deletes or splits data, and records its times in `progress`. A write lasts
  * for its duration, and a split until its Regions are scattered. A drop or a delete ends at once, and its disk space
  * is reclaimed later.
  */
-export function changeData(stage: Stage, progress: Progress, change: DataChange): void {
+export function changeData(stage: Stage, progress: OperationProgress, change: ScriptedDataChange): void {
   const { writing, world, pd, nowMs } = stage;
   if (writing === undefined) return;
   const { writes } = writing;

@@ -4,18 +4,18 @@
  */
 
 /** A wait that ends at `atMs` or when `until` returns true, whichever comes first. */
-export interface Wait {
+export interface SimulatedWait {
   readonly atMs?: number;
   readonly until?: () => boolean;
 }
 
-export type Process<Result = void> = Generator<Wait, Result>;
+export type SimulatedProcess<Result = void> = Generator<SimulatedWait, Result>;
 
 export class EventQueue {
-  private readonly waiting = new Map<Process, Wait>();
+  private readonly waiting = new Map<SimulatedProcess, SimulatedWait>();
 
   /** Runs a process up to its next wait. */
-  start(task: Process): void {
+  start(task: SimulatedProcess): void {
     const { done, value } = task.next();
     if (done) this.waiting.delete(task);
     else this.waiting.set(task, value);

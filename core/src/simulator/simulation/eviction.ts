@@ -1,12 +1,16 @@
 /** Simulates the eviction of a store's leaders, as fast as `leader-schedule-limit` allows. */
-import type { Process, Wait } from './event-queue';
+import type { SimulatedProcess, SimulatedWait } from './event-queue';
 import type { Stage } from './stage';
 
 /** An eviction runs in this many batches, so that a failure or a timeout can interrupt it partway. */
 const batchCount = 8;
 
 /** Evicts leaders until the store has none or `stop` occurs. Returns the number of simulated leaders that moved. */
-export function* evicting(stage: Stage, storeIndex: number, stop: Wait = {}): Process<number> {
+export function* evicting(
+  stage: Stage,
+  storeIndex: number,
+  stop: SimulatedWait = {},
+): SimulatedProcess<number> {
   const { pd, world, periods } = stage;
   const { atMs = Number.POSITIVE_INFINITY, until = () => false } = stop;
   const batchSize = Math.ceil(world.leadersOn(storeIndex) / batchCount);

@@ -4,18 +4,18 @@
  * which yields what it waits for.
  */
 
-import type { Loss } from '../../engines/elections/questions';
+import type { StoreFailure } from '../../engines/elections/questions';
 import { defaultTso, startTso, updateTso } from '../../engines/placement/member/tso';
 import { repairDelayMs } from '../../model/description/failures/repair-delay';
 import type { Node } from '../../model/description/nodes';
 import { refusesWritesWith } from '../../model/disks/account/limits';
 import { reportDown } from '../pd/outage';
-import type { Process } from './event-queue';
+import type { SimulatedProcess } from './event-queue';
 import type { Fault } from './faults';
 import { keepsReportingMs, msUntilDisconnected } from './heartbeats';
 import { type Failure, type Heal, hitSide, silences } from './script/script';
 import { raisesSlowScore, slowDisk } from './slow-disk';
-import type { SimulatedEvent, Stage } from './stage';
+import type { Stage, StageEvent } from './stage';
 
 /** Starts a failure, and the processes that simulate its consequences. */
 export function fail(stage: Stage, failure: Failure): void {
@@ -67,14 +67,19 @@ function isFaultOver(stage: Stage, { nodes }: Fault): boolean {
 }
 
 /** Returns the kind of failure as the election engine names it. A deaf node still sends, but receives nothing. */
-function lossOf({ how, isDeaf }: Failure): Loss {
+function lossOf({ how, isDeaf }: Failure): StoreFailure {
   const { kind } = how;
   if (kind === 'crash' || kind === 'hang' || kind === 'pause' || kind === 'power') return kind;
   return isDeaf === true ? 'deaf' : 'silence';
 }
 
 /** Adds an event to the timeline once the fault has lasted `afterMs`, unless the fault is over by then. */
-function* noteEventLater(stage: Stage, fault: Fault, what: SimulatedEvent['what'], afterMs: number): Process {
+function* noteEventLater(
+  stage: Stage,
+  fault: Fault,
+  what: StageEvent['what'],
+  afterMs: number,
+): SimulatedProcess {
   yield { atMs: fault.fromMs + afterMs, until: () => fault.nodes.size === 0 };
   // `reported` (leaders report their down peers) is the only event that does not need a working PD.
   if (!isFaultOver(stage, fault) && (what === 'reported' || stage.pd.hasMajority))
@@ -90,7 +95,7 @@ export function* awaitingDownStores(
   fromMs: number,
   isBack: () => boolean,
   failure?: Failure,
-): Process {
+): SimulatedProcess {
   const { pd, world } = stage;
   while (!isBack()) {
     const delayMs = repairDelayMs(pd.described);
@@ -111,7 +116,7 @@ export function* awaitingDownStores(
  * Simulates a disk that is filled by unrelated files. TiKV itself, not PD, transfers the store's leaders to writable
  * stores. The store accepts writes again once PD has moved enough copies away to free the disk's reserve.
  */
-function* fullDisk(stage: Stage, fault: Fault, node: Node, storeIndex: number): Process {
+function* fullDisk(stage: Stage, fault: Fault, node: Node, storeIndex: number): SimulatedProcess {
   const { pd, world, faults } = stage;
   const { steps } = stage.script;
   const isOver = () => !fault.nodes.has(node);
@@ -152,7 +157,7 @@ function* fullDisk(stage: Stage, fault: Fault, node: Node, storeIndex: number): 
  * Simulates PD's timestamp oracle (TSO) while a clock is wrong by `byMs`, and after the clock is corrected. It
  * assumes that the PD member with the wrong clock is PD's leader. Raft is not affected, because it counts ticks.
  */
-function* wrongClock(stage: Stage, fault: Fault, byMs: number): Process {
+function* wrongClock(stage: Stage, fault: Fault, byMs: number): SimulatedProcess {
   const isWrong = () => [...fault.nodes].some(({ role }) => role === 'pd');
   if (!isWrong()) return;
   let tso = startTso(Number.NEGATIVE_INFINITY, stage.nowMs);

@@ -1,6 +1,6 @@
 /**
  * Records gaps: the periods in which a simulated Region has no leader. Their lengths come from the model of Raft's
- * elections. A `Loss` is the way in which the leader was lost, such as a crash or a hang.
+ * elections. A `StoreFailure` is the way in which the leader was lost, such as a crash or a hang.
  */
 
 import { cached } from '../../base/collections/maps';
@@ -8,12 +8,12 @@ import { majority } from '../../base/facts/majority';
 import { type RandomStream, randomStream } from '../../base/random';
 import { type ElectionTimes, evenMix } from '../../engines/elections/distribution';
 import { electionTimes } from '../../engines/elections/election-times';
-import { type Loss, lossNoticeRangeMs } from '../../engines/elections/questions';
+import { lossNoticeRangeMs, type StoreFailure } from '../../engines/elections/questions';
 import { defaultKeepalive } from '../../engines/raft/tikv/settings';
 import type { Description } from '../../model/description/describe';
 import { electionMessageMs } from '../../model/network/waits';
 import type { Election } from '../pd/outage';
-import type { Span } from './shares';
+import type { TimedShare } from './shares';
 
 export interface Gap {
   /** The id of the simulated Region. */
@@ -35,7 +35,7 @@ export interface Gap {
   medianEndMs: number;
   /** True if the Region kept its quorum throughout. */
   hasKeptQuorum: boolean;
-  readonly loss: Loss;
+  readonly loss: StoreFailure;
   /** The id of the previous leader's store. */
   readonly leaderStoreId: number | undefined;
   /** The time at which the previous leader's store came back. Infinite if it has not. */
@@ -58,7 +58,7 @@ export class Gaps {
    * The corrections for shares that changed during a gap. Each is the old share minus the new one, from the gap's
    * start until the change.
    */
-  readonly corrections: Span[] = [];
+  readonly corrections: TimedShare[] = [];
   /** By Region id: the Region's latest gap, and the number of voters that were up during that gap. */
   private readonly last = new Map<number, { readonly gap: Gap; readonly up: number }>();
   private readonly random: RandomStream;
@@ -71,7 +71,7 @@ export class Gaps {
   }
 
   /** Opens, extends or ends gaps. A further loss during an open gap extends that gap. */
-  note(elections: readonly Election[], loss: Loss, nowMs: number): void {
+  note(elections: readonly Election[], loss: StoreFailure, nowMs: number): void {
     const settings = this.described.raftstore;
     // Thousands of Regions share the same few distributions.
     const groups = new Map<string, Group>();
@@ -126,7 +126,7 @@ export class Gaps {
    * Returns an empty group for Regions that lose their leader but keep their quorum. If the leader hangs, half of these
    * Regions are assumed to be idle and hibernating.
    */
-  private failover(voters: number, survivors: number, how: Loss): Group {
+  private failover(voters: number, survivors: number, how: StoreFailure): Group {
     const { raftstore: settings, requests } = this.described;
     const inputs = { settings, voters, survivors, how, latencyMs: electionMessageMs(this.described.network) };
     if (how !== 'hang') {

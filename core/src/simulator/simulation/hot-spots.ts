@@ -12,8 +12,8 @@ import {
 import { withMoveEnded } from '../../engines/placement/schedulers/hot-region/pending';
 import { runOperator } from '../pd/patrol';
 import type { Flows } from '../writes/flows';
-import type { Piece } from '../writes/pieces';
-import type { Process } from './event-queue';
+import type { SimulatedRegion } from '../writes/pieces';
+import type { SimulatedProcess } from './event-queue';
 import type { Stage } from './stage';
 import type { WriteSteps } from './writing';
 
@@ -32,7 +32,7 @@ const maxReports = 60;
 const maxHotRegions = 64;
 
 /** Runs the scheduler whenever the writes or the stores have changed, until it finds no move. */
-export function* levellingHotSpots(stage: Stage, steps: WriteSteps): Process {
+export function* levellingHotSpots(stage: Stage, steps: WriteSteps): SimulatedProcess {
   for (let seenChanges = -1; ; ) {
     yield { until: () => steps.changes !== seenChanges };
     yield stage.after(1);
@@ -43,7 +43,7 @@ export function* levellingHotSpots(stage: Stage, steps: WriteSteps): Process {
 }
 
 /** Sends reports and applies the scheduler's moves, until several reports in a row lead to no move. */
-function* levelling(stage: Stage, steps: WriteSteps): Process {
+function* levelling(stage: Stage, steps: WriteSteps): SimulatedProcess {
   const { world, pd } = stage;
   const cache = new HotPeerCache();
   let state = initialHotRegionState;
@@ -114,7 +114,7 @@ function* levelling(stage: Stage, steps: WriteSteps): Process {
  * Returns the hot pieces, busiest first. A piece is hot if it is a single Region, and its write rate exceeds a tenth of
  * an average store's.
  */
-function hotPieces({ world }: Stage, flows: Flows | undefined): Piece[] {
+function hotPieces({ world }: Stage, flows: Flows | undefined): SimulatedRegion[] {
   const minRate = (flows?.accepted ?? 0) / (10 * world.alive.length);
   return (flows?.pieces ?? [])
     .filter((piece) => piece.regions < 2 && rateOf(piece) > minRate)
@@ -122,7 +122,7 @@ function hotPieces({ world }: Stage, flows: Flows | undefined): Piece[] {
     .slice(0, maxHotRegions);
 }
 
-function rateOf({ inserts, updates }: Piece): number {
+function rateOf({ inserts, updates }: SimulatedRegion): number {
   return inserts + updates;
 }
 

@@ -7,13 +7,13 @@ import type { Region } from '../../engines/placement/model/region';
 import type { AppliedOperator } from '../pd/patrol';
 import { copiesAtStart, copiesByRules } from '../pd/wanted-copies';
 import type { World } from '../pd/world';
-import { Curve, type RepairSample } from './curve';
+import { CurveRecorder, type RepairSample } from './curve';
 
 /**
  * The totals of a repair. Times are in ms from the failure. `regions` is scaled up from the sample to the whole
  * cluster.
  */
-export interface RepairOutcome {
+export interface RepairTotals {
   readonly startsMs: number | undefined;
   readonly endsMs: number | undefined;
   /** True if the repair ended because the stores came back with the replicas that were still missing. */
@@ -43,7 +43,7 @@ export class Ledger {
   readonly fullAtMs: Float64Array;
   /** The copies that replaced missing ones. */
   readonly repairs: AppliedOperator[] = [];
-  private readonly curve = new Curve<Figures>();
+  private readonly curve = new CurveRecorder<Figures>();
   /** The target number of copies of each Region, by its id minus 1. */
   private readonly targetCopies: number[];
   /** The operators that may still be running. `recount` drops those that have ended. */
@@ -138,7 +138,7 @@ export class Ledger {
     this.curve.offer(toMs, () => this.currentFigures());
   }
 
-  outcome(): RepairOutcome {
+  outcome(): RepairTotals {
     const { startsMs, endsMs, endsByReturn, repairs, world, unmoved } = this;
     const [regions, bytes] = [world.regionsOf(repairs), world.bytesOf(repairs)];
     return {

@@ -8,12 +8,12 @@ import type { FailedDomain } from '../../model/description/failures/failed-domai
 import type { Node } from '../../model/description/nodes';
 import type { AppliedOperator } from '../pd/patrol';
 import { changeData } from './data-operations';
-import type { Process } from './event-queue';
+import type { SimulatedProcess } from './event-queue';
 import { evicting } from './eviction';
 import type { Listener } from './pd';
 import { recovering } from './recovery';
 import { type Failure, nodesIn, type Operation, silences } from './script/script';
-import type { Progress, Stage } from './stage';
+import type { OperationProgress, Stage } from './stage';
 
 /**
  * How long a restart waits for a store's leaders to be evicted: TiUP's `--transfer-timeout`, or TiDB Operator's
@@ -25,7 +25,7 @@ const transferTimeoutMs = { tiup: 600_000, kubernetes: 1500 * 60_000 };
 export const restartMs = { process: 30_000, peer: 1 };
 
 /** Returns the progress of an operation that has not started. */
-export function progressOf(operation: Operation): Progress {
+export function progressOf(operation: Operation): OperationProgress {
   const unset = {
     startsMs: undefined,
     endsMs: undefined,
@@ -38,7 +38,7 @@ export function progressOf(operation: Operation): Progress {
 }
 
 /** Simulates an operation from now on, and keeps `progress` up to date. */
-export function* operating(stage: Stage, progress: Progress): Process {
+export function* operating(stage: Stage, progress: OperationProgress): SimulatedProcess {
   const { what, nodes } = progress.operation;
   if (progress.operation.data !== undefined) return changeData(stage, progress, progress.operation.data);
   if (what === 'recover') return yield* recovering(stage, progress);
@@ -88,7 +88,7 @@ function namesProcess(path: string): boolean {
 }
 
 /** Returns the reason why an operation is refused, or undefined if it may run. */
-function refusalOf(stage: Stage, { joins, leaves, settings }: Operation): Progress['refusal'] {
+function refusalOf(stage: Stage, { joins, leaves, settings }: Operation): OperationProgress['refusal'] {
   if (!stage.pd.hasMajority) return 'no-pd';
   if (joins.some((node) => stage.members.has(node))) return 'address-in-use';
   if (joins.some((node) => stage.faults.removedByRecovery.has(node))) return 'address-buried';
@@ -124,7 +124,7 @@ function configure(stage: Stage, { settings, limitsAll }: Operation): void {
 }
 
 /** Simulates joining and leaving nodes. Returns the time at which the last copy arrives. */
-function* scaling(stage: Stage, progress: Progress): Process<number> {
+function* scaling(stage: Stage, progress: OperationProgress): SimulatedProcess<number> {
   const { pd, world, members } = stage;
   const { what, joins, leaves } = progress.operation;
   const joining = stage.storesOf(joins).map(({ storeIndex }) => storeIndex);
@@ -176,7 +176,12 @@ function* scaling(stage: Stage, progress: Progress): Process<number> {
  * Removes a node. A store stays Offline until it is empty, and is exempt from the removal limit meanwhile. Other nodes
  * leave at once.
  */
-function* removing(stage: Stage, operation: Operation, node: Node, lastMoveMs: () => number): Process {
+function* removing(
+  stage: Stage,
+  operation: Operation,
+  node: Node,
+  lastMoveMs: () => number,
+): SimulatedProcess {
   const { world, pd } = stage;
   const storeIndex = stage.storeIndexOf(node);
   if (storeIndex !== undefined) {
@@ -196,7 +201,7 @@ function* removing(stage: Stage, operation: Operation, node: Node, lastMoveMs: (
  * Restarts a node as `tiup cluster reload` does: evicts the leaders (with a timeout), restarts the process, and allows
  * leaders again. The last step also cancels any eviction that the user had started earlier.
  */
-function* restarting(stage: Stage, progress: Progress, node: Node): Process {
+function* restarting(stage: Stage, progress: OperationProgress, node: Node): SimulatedProcess {
   const { world, faults, pd } = stage;
   const { operation } = progress;
   progress.waitsFor = node;

@@ -11,7 +11,7 @@ import type { Choose } from '../../engines/placement/choice';
 import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';
 import { areLeadersUneven, balanceRegions, balancingLeaders, evictLeaders } from '../pd/balance';
-import type { Layout } from '../pd/layout/regions';
+import type { RegionLayout } from '../pd/layout/regions';
 import { Pace } from '../pd/pace';
 import { type AppliedOperator, Patrol } from '../pd/patrol';
 import { Swings } from '../pd/swings';
@@ -68,7 +68,7 @@ export class Pd {
   /** `described` has the current settings, and `configure` replaces it. `layout` has the sampled Regions. */
   constructor(
     public described: Description,
-    layout: Layout,
+    layout: RegionLayout,
     seed: number,
   ) {
     const random = randomStream(seed, 'choice');

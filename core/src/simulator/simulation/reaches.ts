@@ -5,7 +5,7 @@ import { once } from '../../base/collections/remembered';
 import type { Node } from '../../model/description/nodes';
 import { type Network, withNodes } from '../../model/network/network';
 import type { PlacedData } from '../../model/network/placed-data';
-import { type Reach, reachOf, type Situation } from '../../model/network/reach';
+import { type NetworkSituation, type Reach, reachOf } from '../../model/network/reach';
 import type { Service } from '../../model/results/service';
 import type { Faults } from './faults';
 import { pdLeaderAtStart, type Script, silences } from './script/script';
@@ -19,7 +19,7 @@ interface Membership {
 /** Returns where PD puts the data in a cluster of these nodes. */
 export type PlacedDataOf = (members: readonly Node[]) => PlacedData | undefined;
 
-export class Reaches {
+export class ReachCache {
   /** The member that leads PD. It is unknown once that member has been silent. */
   private pdLeader: string | undefined;
   private readonly byState = new Map<string, Reach>();
@@ -72,7 +72,7 @@ export class Reaches {
 
   private judged(
     { members, serving }: Membership,
-    known: Pick<Situation, 'cuts' | 'cutOff' | 'pdLeader'>,
+    known: Pick<NetworkSituation, 'cuts' | 'cutOff' | 'pdLeader'>,
   ): Reach {
     const { start, described } = this.script;
     const responding = new Set(serving);

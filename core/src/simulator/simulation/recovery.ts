@@ -16,9 +16,9 @@ import {
 } from '../../engines/raft/tikv/unsafe-recovery';
 import type { Node } from '../../model/description/nodes';
 import type { TimeRange } from '../../model/results/results';
-import type { Process } from './event-queue';
+import type { SimulatedProcess } from './event-queue';
 import { backOff } from './retries';
-import type { Progress, Recovery, RecoveryRefusal, Stage } from './stage';
+import type { OperationProgress, RecoveryRefusal, Stage, UnsafeRecovery } from './stage';
 
 /** A Region without a quorum. */
 interface BrokenRegion {
@@ -31,7 +31,7 @@ interface BrokenRegion {
 }
 
 /** Runs the recovery. A Region without a quorum stays unchanged and refuses requests until the recovery ends. */
-export function* recovering(stage: Stage, progress: Progress): Process {
+export function* recovering(stage: Stage, progress: OperationProgress): SimulatedProcess {
   const { pd, world, faults, members } = stage;
   const stores = stage.storesOf(progress.operation.nodes);
   // PD refuses to remove a store that has sent a heartbeat recently.
@@ -41,7 +41,7 @@ export function* recovering(stage: Stage, progress: Progress): Process {
   })?.node;
   progress.refusal = refusalOf(stage, progress.waitsFor);
   if (progress.refusal !== undefined) return;
-  const recovery: Recovery = { stages: [], isRunning: true, forced: 0, emptied: 0 };
+  const recovery: UnsafeRecovery = { stages: [], isRunning: true, forced: 0, emptied: 0 };
   stage.recoveries.set(progress.operation, recovery);
   progress.startsMs = stage.nowMs;
   for (const { node, storeIndex } of stores.filter(({ node }) => members.has(node))) {
@@ -111,7 +111,11 @@ function silentStore(stage: Stage): Node | undefined {
 }
 
 /** Runs the phases and returns true on success. Each phase ends once all remaining stores have reported in a heartbeat. */
-function* runningPhases(stage: Stage, recovery: Recovery, deadlineMs: number): Process<boolean> {
+function* runningPhases(
+  stage: Stage,
+  recovery: UnsafeRecovery,
+  deadlineMs: number,
+): SimulatedProcess<boolean> {
   const { pd } = stage;
   const { storeHeartbeatMs } = pd.described.raftstore;
   const broken = brokenRegions(stage);
@@ -176,7 +180,7 @@ function forcingMs({ pd }: Stage, { peers }: Region, leader: Peer, failed: numbe
 }
 
 /** Demotes failed voters, promotes the forced leaders and recreates lost Regions. Returns the number of new leaders. */
-function restore(stage: Stage, recovery: Recovery): number {
+function restore(stage: Stage, recovery: UnsafeRecovery): number {
   const { world, pd, gaps, members, nowMs } = stage;
   const failed = removedStoreIds(stage);
   const broken = brokenRegions(stage);

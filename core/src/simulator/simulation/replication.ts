@@ -16,7 +16,7 @@ import { isLearner, type Region } from '../../engines/placement/model/region';
 import { labelValue } from '../../engines/placement/store/label';
 import type { Reach } from '../../model/network/reach';
 import type { Absences } from '../writes/catch-up';
-import type { Process } from './event-queue';
+import type { SimulatedProcess } from './event-queue';
 import type { Ledger } from './ledger';
 import type { Pd } from './pd';
 
@@ -52,7 +52,7 @@ const never = Number.POSITIVE_INFINITY;
 /** While PD rebuilds copies, the writes that wait for the other site are recounted at this interval. */
 const recountMs = 5 * 60_000;
 
-export class Replication {
+export class SimulatedReplication {
   /** The history of states, each with its start time. */
   readonly states: Exposure[] = [];
   /** The state when the last TiKV of the primary site went silent. Undefined while a TiKV of that site is up. */
@@ -95,7 +95,7 @@ export class Replication {
   }
 
   /** Runs the state machine during a simulation. It sleeps until one of PD's timers expires or the cluster changes. */
-  *running(stage: StagePart): Process {
+  *running(stage: StagePart): SimulatedProcess {
     const { periods, ledger } = stage;
     let lastRecount = { copies: 0, atMs: 0 };
     // Rebuilt copies can change which writes wait for a site. After new repairs, recount those writes as soon as PD's

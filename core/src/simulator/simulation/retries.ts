@@ -2,7 +2,7 @@
 
 import type { RandomStream } from '../../base/random';
 import { leaderRetryLimitMs } from '../../engines/elections/hang';
-import { type Loss, lossNoticeRangeMs } from '../../engines/elections/questions';
+import { lossNoticeRangeMs, type StoreFailure } from '../../engines/elections/questions';
 import { defaultKeepalive, electionRange, type RaftstoreSettings } from '../../engines/raft/tikv/settings';
 import type { Description } from '../../model/description/describe';
 import type { TimeRange } from '../../model/results/results';
@@ -21,7 +21,7 @@ export const backOff = { firstMs: 100, capMs: 2000, budgetMs: 20_000 };
 export const requestFailsAfterMs = 2 * backOff.budgetMs;
 
 /** Returns the time from the loss of a leader until TiDB stops sending requests to it. TiDB sends its own pings. */
-function staleRouteMs(loss: Loss, { requests }: Description, random: RandomStream): number {
+function staleRouteMs(loss: StoreFailure, { requests }: Description, random: RandomStream): number {
   const [minMs, maxMs] = lossNoticeRangeMs(loss, defaultKeepalive);
   return loss === 'hang' ? requests.hang.requestMs : minMs + random.below(maxMs - minMs);
 }

@@ -9,7 +9,7 @@ export interface SharePoint {
 }
 
 /** A share that applies during an interval, whose end may be infinite. */
-export interface Span {
+export interface TimedShare {
   readonly fromMs: number;
   readonly toMs: number;
   readonly share: number;
@@ -19,7 +19,7 @@ export interface Span {
  * Returns the curve of the share affected by at least one cause. It has a point at time 0 and at each change. The spans
  * of one cause add up, and different causes combine like independent probabilities.
  */
-export function shareCurve(causes: readonly (readonly Span[])[]): SharePoint[] {
+export function shareCurve(causes: readonly (readonly TimedShare[])[]): SharePoint[] {
   // Many spans begin and end at the same times, so sort only the distinct times.
   const changes = new Map<number, { readonly cause: number; readonly by: number }[]>();
   const addChange = (tMs: number, cause: number, delta: number) => {

@@ -6,21 +6,21 @@
 import { message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { printDuration } from '../../base/units/print';
-import { type Layout, sampleSize } from '../pd/layout/regions';
+import { type RegionLayout, sampleSize } from '../pd/layout/regions';
 import type { RepairSample } from './curve';
-import type { Process } from './event-queue';
+import type { SimulatedProcess } from './event-queue';
 import { awaitingDownStores, fail, heal } from './failures';
 import { levellingHotSpots } from './hot-spots';
 import { operating, progressOf } from './operations';
 import { Probes } from './probes';
 import type { Script } from './script/script';
-import { type Judge, type Progress, Stage } from './stage';
+import { type OperationProgress, type SimulationJudge, Stage } from './stage';
 
 export interface SimulationRun {
   /** The final state of the simulation. */
   readonly stage: Stage;
   /** The progress of each operation of the script. */
-  readonly operations: readonly Progress[];
+  readonly operations: readonly OperationProgress[];
   /** The values of the metrics that the scenario's expectations ask about. */
   readonly probes: Probes;
   /** The progress of the repair over time. */
@@ -54,9 +54,9 @@ const tooMuchWork = tr(
  */
 export function* runningSimulation(
   script: Script,
-  layout: Layout,
+  layout: RegionLayout,
   maxMs: number,
-  judge: Judge,
+  judge: SimulationJudge,
 ): Generator<number, Result<SimulationRun>> {
   const stage = new Stage(script, layout, judge);
   const { queue, pd, world, writing } = stage;
@@ -130,8 +130,12 @@ function settledMs({ gaps, ledger, nowMs }: Stage): number {
 }
 
 /** Starts each step at its time. */
-function* startingSteps(stage: Stage, operations: readonly Progress[], onBegin: () => void): Process {
-  let lastOperation: Progress | undefined;
+function* startingSteps(
+  stage: Stage,
+  operations: readonly OperationProgress[],
+  onBegin: () => void,
+): SimulatedProcess {
+  let lastOperation: OperationProgress | undefined;
   for (const step of stage.script.steps) {
     yield step.atMs === 'next'
       ? { until: () => lastOperation === undefined || lastOperation.endsMs !== undefined }
@@ -149,7 +153,7 @@ function* startingSteps(stage: Stage, operations: readonly Progress[], onBegin: 
 }
 
 /** Continues the work that the dumps show in progress: repairs, and the draining of stores. */
-function resumeDumped(stage: Stage, layout: Layout): void {
+function resumeDumped(stage: Stage, layout: RegionLayout): void {
   const { pd, world } = stage;
   const { stores } = pd.described;
   if (layout.isDumped || stores.some(({ state }) => state === 'Offline'))

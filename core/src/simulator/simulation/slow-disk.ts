@@ -12,7 +12,7 @@ import {
 } from '../../engines/placement/schedulers/evict-slow-store';
 import type { Node } from '../../model/description/nodes';
 import { healthyWriteMs } from './blocked-requests';
-import type { Process } from './event-queue';
+import type { SimulatedProcess } from './event-queue';
 import { evicting } from './eviction';
 import type { Fault } from './faults';
 import type { Failure } from './script/script';
@@ -30,7 +30,7 @@ export function raisesSlowScore({ pd }: Stage, { how }: Failure): boolean {
  * Simulates one store's slow disk. PD evicts its leaders only if it is the only slow store. Each `yield` waits for a
  * delay or an `until` condition, whichever comes first.
  */
-export function* slowDisk(stage: Stage, fault: Fault, node: Node, storeIndex: number): Process {
+export function* slowDisk(stage: Stage, fault: Fault, node: Node, storeIndex: number): SimulatedProcess {
   const { pd, world, faults } = stage;
   const { requests, raftstore } = pd.described;
   const isSlow = () => faults.nodesWith((failure) => raisesSlowScore(stage, failure)).has(node);

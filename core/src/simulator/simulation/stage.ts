@@ -2,7 +2,7 @@
 
 import { type RandomStream, randomStream } from '../../base/random';
 import type { Interval } from '../../base/units/quantity';
-import type { Loss } from '../../engines/elections/questions';
+import type { StoreFailure } from '../../engines/elections/questions';
 import { prepareTimeoutMs } from '../../engines/placement/member/prepared';
 import { isVoter, type Region } from '../../engines/placement/model/region';
 import type { RemovalRefusal } from '../../engines/placement/store/life-cycle';
@@ -15,24 +15,24 @@ import type { Node } from '../../model/description/nodes';
 import { areConnected } from '../../model/network/cuts';
 import { isCutAffecting, type Reach } from '../../model/network/reach';
 import type { Service } from '../../model/results/service';
-import type { Layout } from '../pd/layout/regions';
+import type { RegionLayout } from '../pd/layout/regions';
 import { elect, type Outage, outageOf } from '../pd/outage';
-import type { Limit } from '../pd/pace';
+import type { PaceLimit } from '../pd/pace';
 import type { AppliedOperator } from '../pd/patrol';
 import type { StoreFigures } from '../pd/store-figures';
 import type { World } from '../pd/world';
 import { Writes } from '../writes/writes';
 import { type BlockedRequests, blockedRequestsOf, tiflashOutageShare } from './blocked-requests';
-import { EventQueue, type Wait } from './event-queue';
+import { EventQueue, type SimulatedWait } from './event-queue';
 import { Faults } from './faults';
 import { Gaps } from './gaps';
 import { Ledger } from './ledger';
 import { Pd } from './pd';
-import { type PlacedDataOf, Reaches, withPdAfterCuts } from './reaches';
+import { type PlacedDataOf, ReachCache, withPdAfterCuts } from './reaches';
 import { RegionHistory } from './region-history';
-import { Replication } from './replication';
+import { SimulatedReplication } from './replication';
 import { type ExpectedOutage, Reweighting } from './reweighting';
-import { nodesIn, type Operation, type Script, type Step, silences } from './script/script';
+import { nodesIn, type Operation, type Script, type ScriptStep, silences } from './script/script';
 import { WriteSteps } from './writing';
 
 /** The state of the cluster from one change to the next. Answers are computed from these records after the simulation. */
@@ -65,7 +65,7 @@ export interface Period extends Outage, BlockedRequests {
 }
 
 /** Something that the cluster does by itself, for the timeline. */
-export interface SimulatedEvent {
+export interface StageEvent {
   readonly tMs: number;
   /**
    * The kind of event. The less obvious kinds are:
@@ -93,11 +93,11 @@ export interface SimulatedEvent {
   /** The node or failure domain that the event is about. */
   readonly subject: string;
   /** The step that caused the event. */
-  readonly step: Step;
+  readonly step: ScriptStep;
 }
 
 /** The progress of an operation. */
-export interface Progress {
+export interface OperationProgress {
   readonly operation: Operation;
   startsMs: number | undefined;
   endsMs: number | undefined;
@@ -114,7 +114,7 @@ export interface Progress {
   /** The number of simulated leaders that the operation moved. */
   leaders: number;
   /** The limit that delayed the moves most. */
-  limit: Limit | undefined;
+  limit: PaceLimit | undefined;
   /** Stores whose leader eviction timed out, so that they were restarted with leaders on them. */
   readonly timedOut: Node[];
   /** For a restart, the down node that it waits for or cannot reach. For an unsafe recovery, the store that blocks it. */
@@ -130,7 +130,7 @@ export type RecoveryRefusal = 'no-pd' | 'store-up' | 'recovery-running' | 'recov
  * An unsafe recovery that PD has accepted. The shares below are of all Regions, 0..1, and stay 0 until the recovery
  * finishes.
  */
-export interface Recovery {
+export interface UnsafeRecovery {
   readonly stages: { readonly tMs: number; readonly stage: RecoveryStage }[];
   isRunning: boolean;
   /** The share of Regions whose leader was forced. They continue from a copy that may lack confirmed writes. */
@@ -140,7 +140,7 @@ export interface Recovery {
 }
 
 /** What a simulation asks the judge of losses, so that both give the same shares. */
-export interface Judge {
+export interface SimulationJudge {
   readonly expectedOutage: ExpectedOutage;
   readonly placedData: PlacedDataOf;
 }
@@ -154,17 +154,17 @@ export class Stage {
   readonly gaps: Gaps;
   readonly queue = new EventQueue();
   readonly faults = new Faults();
-  readonly reaches: Reaches;
+  readonly reaches: ReachCache;
   readonly periods: Period[] = [];
-  readonly events: SimulatedEvent[] = [];
+  readonly events: StageEvent[] = [];
   /** The operators that have changed the number of a Region's voters, and any later ones for those Regions. */
   readonly voterChanges: AppliedOperator[] = [];
   /** The unsafe recoveries that PD has accepted. */
-  readonly recoveries = new Map<Step, Recovery>();
+  readonly recoveries = new Map<ScriptStep, UnsafeRecovery>();
   /** Undefined unless writes are simulated. */
   readonly writing: WriteSteps | undefined;
   /** Undefined unless the cluster uses DR auto-sync. */
-  readonly replication: Replication | undefined;
+  readonly replication: SimulatedReplication | undefined;
   /** Undefined unless example Regions are asked for. */
   readonly history: RegionHistory | undefined;
   /** Nodes that have joined and not left. */
@@ -180,8 +180,8 @@ export class Stage {
 
   constructor(
     readonly script: Script,
-    layout: Layout,
-    judge: Judge,
+    layout: RegionLayout,
+    judge: SimulationJudge,
   ) {
     const { start, described, steps, seed } = script;
     this.pd = new Pd(described, layout, seed);
@@ -204,7 +204,7 @@ export class Stage {
         this.world.alive[storeIndex] === 1 ? [] : [node],
       ),
     );
-    this.reaches = new Reaches(script, this.faults, judge.placedData);
+    this.reaches = new ReachCache(script, this.faults, judge.placedData);
     this.ledger = new Ledger(this.world);
     this.pd.listeners.add((region, done, isRepair) => this.ledger.note(region, done, isRepair));
     const resizedIds = new Set<number>();
@@ -222,7 +222,7 @@ export class Stage {
     this.history = script.regions ? new RegionHistory(this.pd) : undefined;
     this.replication =
       described.requests.drAutoSync &&
-      new Replication(this.pd, described.requests.drAutoSync, writes?.absences);
+      new SimulatedReplication(this.pd, described.requests.drAutoSync, writes?.absences);
   }
 
   get nowMs(): number {
@@ -230,7 +230,7 @@ export class Stage {
   }
 
   /** Returns a wait that ends `ms` from now. */
-  after(ms: number): Wait {
+  after(ms: number): SimulatedWait {
     return { atMs: this.nowMs + ms };
   }
 
@@ -252,7 +252,7 @@ export class Stage {
   }
 
   /** Adds an event to the timeline. */
-  note(what: SimulatedEvent['what'], step: Step, subject = step.subject, tMs = this.nowMs): void {
+  note(what: StageEvent['what'], step: ScriptStep, subject = step.subject, tMs = this.nowMs): void {
     this.events.push({ tMs, what, subject, step });
   }
 
@@ -260,7 +260,7 @@ export class Stage {
    * Runs elections and starts a new period. Call it after any change of faults, members or leaders. `loss` says how
    * leaders were lost, such as by a crash.
    */
-  update(loss: Loss = 'silence'): void {
+  update(loss: StoreFailure = 'silence'): void {
     const { world, pd, faults, nowMs } = this;
     world.effort.add('region', world.regions.length);
     this.writing?.beforeEvent();

@@ -13,11 +13,11 @@ import type { World } from '../pd/world';
 import type { WriteRefusal } from '../writes/spread';
 import type { Conditions, Writes } from '../writes/writes';
 import { blocksWrites } from './blocked-requests';
-import { Curve } from './curve';
+import { CurveRecorder } from './curve';
 import type { Faults } from './faults';
 import type { Ledger } from './ledger';
 import type { Pd } from './pd';
-import type { Replication } from './replication';
+import type { SimulatedReplication } from './replication';
 import type { Script } from './script/script';
 
 /** The part of `Stage` that writes need. */
@@ -27,7 +27,7 @@ interface StagePart {
   readonly world: World;
   readonly ledger: Ledger;
   readonly faults: Faults;
-  readonly replication: Replication | undefined;
+  readonly replication: SimulatedReplication | undefined;
   readonly before: readonly StoreFigures[];
   readonly periods: readonly {
     readonly service: Service;
@@ -57,7 +57,7 @@ export class WriteSteps {
   readonly fullNodes = new Set<Node>();
   /** Counts the changes that may make other Regions hot. The hot-region scheduler runs again after each increase. */
   changes = 0;
-  private readonly curve = new Curve<Omit<SeriesPoint, 'tMs'>>();
+  private readonly curve = new CurveRecorder<Omit<SeriesPoint, 'tMs'>>();
   /** The times that the scenario's expectations refer to. */
   private readonly expectationTimes: ReadonlySet<unknown>;
   /** For each store index, the used bytes when PD last tried to balance it. */

@@ -6,16 +6,21 @@
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import type { RandomStream } from '../../base/random';
-import type { Layout } from '../pd/layout/regions';
+import type { RegionLayout } from '../pd/layout/regions';
 import type { World } from '../pd/world';
 import { randomKeys } from './parts';
-import type { PieceContent, Pieces, Range } from './pieces';
+import type { KeyRangeState, PieceContent, Pieces } from './pieces';
 
 /**
  * Assigns the Regions. Each Region with a tail is simulated individually, on random stores. A table's other Regions get
  * their leaders evenly on all stores, so that a small sample does not make a store look busy.
  */
-export function assignRegions(world: World, layout: Layout, pieces: Pieces, random: RandomStream): void {
+export function assignRegions(
+  world: World,
+  layout: RegionLayout,
+  pieces: Pieces,
+  random: RandomStream,
+): void {
   const byClass = groupBy(layout.regions, ({ id }) => layout.classes[id - 1] ?? 0);
   for (const [dataClass, ranges] of groupBy(pieces.ranges, ({ part }) => part.dataClass)) {
     const classIds = (byClass.get(dataClass) ?? layout.regions)
@@ -52,7 +57,7 @@ export function assignRegions(world: World, layout: Layout, pieces: Pieces, rand
  * Divides a range into pieces. Each Region with a tail is one piece in `tails`. The remainder becomes `count` equal
  * pieces, each described by `rest`. If the range has fewer Regions than shards, a Region can have several tails.
  */
-function divideRange(range: Range, piecesPerByte: number) {
+function divideRange(range: KeyRangeState, piecesPerByte: number) {
   const { bytes, regions, tails: shards } = range.part;
   // `randomKeys` is a special value for a range whose new keys arrive anywhere.
   const isRandom = shards === randomKeys;

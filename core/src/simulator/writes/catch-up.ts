@@ -8,7 +8,7 @@ import { keptLogBytes, type LogRule, regionLogLimit } from '../../model/disks/ke
 import type { CatchUp } from '../../model/results/simulation/writes-result';
 import type { World } from '../pd/world';
 import { randomKeys } from './parts';
-import type { Piece, Pieces } from './pieces';
+import type { Pieces, SimulatedRegion } from './pieces';
 
 /** The writes to one piece that a store has missed, in bytes of one copy before compression. */
 interface Missed {
@@ -39,9 +39,9 @@ export class Absences {
   /** The number of times that a store has returned. */
   returnCount = 0;
   /** For the index of each store that is down, what it has missed of each piece. */
-  private readonly missed = new Map<number, Map<Piece, Missed>>();
+  private readonly missed = new Map<number, Map<SimulatedRegion, Missed>>();
   /** The same for each store that is back and has not caught up yet. */
-  private readonly catchingUp = new Map<number, Map<Piece, Missed>>();
+  private readonly catchingUp = new Map<number, Map<SimulatedRegion, Missed>>();
 
   constructor(
     private readonly world: World,
@@ -76,7 +76,7 @@ export class Absences {
   }
 
   /** Records that a piece has taken writes at its current rates for `seconds`. */
-  recordWrites(piece: Piece, seconds: number): void {
+  recordWrites(piece: SimulatedRegion, seconds: number): void {
     if (this.missed.size === 0) return;
     for (const { storeId } of this.world.regions[piece.id - 1]?.peers ?? []) {
       const missedByPiece = this.missed.get(this.world.storeIndex(storeId));
@@ -108,7 +108,7 @@ export class Absences {
     for (const storeIndex of catchingUp.keys())
       if ((this.caughtUp.get(storeIndex)?.endsMs ?? 0) <= world.nowMs) catchingUp.delete(storeIndex);
     // A Region has one log, however many of its stores lag behind.
-    const appended = new Map<Piece, number>();
+    const appended = new Map<SimulatedRegion, number>();
     for (const lagging of [missed, catchingUp])
       for (const [storeIndex, missedByPiece] of lagging)
         for (const [piece, { appendedBytes }] of this.missedPiecesOn(storeIndex, missedByPiece)) {
@@ -187,7 +187,10 @@ export class Absences {
   }
 
   /** Returns the missed pieces that still have a copy on the store. PD may have rebuilt others elsewhere. */
-  private missedPiecesOn(storeIndex: number, missedByPiece = this.missed.get(storeIndex)): [Piece, Missed][] {
+  private missedPiecesOn(
+    storeIndex: number,
+    missedByPiece = this.missed.get(storeIndex),
+  ): [SimulatedRegion, Missed][] {
     const { world } = this;
     return [...(missedByPiece ?? [])].filter(([{ id }]) =>
       world.regions[id - 1]?.peers.some(({ storeId }) => world.storeIndex(storeId) === storeIndex),

@@ -21,7 +21,7 @@ const freeShareToResume = 0.005;
 /** The cores of a small machine: half of what TiDB's documentation asks of a test machine. */
 const smallMachineCores = 4;
 
-export class Disk {
+export class SimulatedDisk {
   readonly compaction: Compaction;
   readonly isTikv: boolean;
   /** True if only the reserve is left, so that the store refuses writes. */

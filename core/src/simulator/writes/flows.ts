@@ -9,27 +9,27 @@ import type { WriteLimit } from '../../model/results/simulation/writes-result';
 import type { World } from '../pd/world';
 import type { Costs } from './costs';
 import type { Gates } from './gates';
-import type { Piece, Range } from './pieces';
-import { type Obstacles, type Spread, spreadOf } from './spread';
+import type { KeyRangeState, SimulatedRegion } from './pieces';
+import { type Obstacles, spreadOf, type WriteSpread } from './spread';
 import { type Reads, type Stream, writesNewKeys } from './streams';
 
 /** The limit that refused writes. The result reports the CPU of both TiDB and TiKV as `cpu`. */
-export type Cause = WriteLimit | 'tidb-cpu';
+export type RefusingLimit = WriteLimit | 'tidb-cpu';
 
 /** The current write rates, in bytes per second of one copy before compression. */
 export interface Flows {
   readonly offered: number;
   readonly accepted: number;
-  readonly refused: ReadonlyMap<Cause, number>;
+  readonly refused: ReadonlyMap<RefusingLimit, number>;
   /** The write rates by store index. `leads` counts a store's leaders only, and `copies` all its peers. */
   readonly leads: Float64Array;
   readonly copies: Float64Array;
   /** For each store index, the cores that the writes demand. */
   readonly cores: Float64Array;
   /** The pieces that take writes. Each has its own rates. */
-  readonly pieces: readonly Piece[];
+  readonly pieces: readonly SimulatedRegion[];
   /** The Region with the highest write rate. */
-  readonly busiestRegion: { readonly piece: Piece; readonly rate: number } | undefined;
+  readonly busiestRegion: { readonly piece: SimulatedRegion; readonly rate: number } | undefined;
   /** The store index of that Region's leader. */
   readonly busiestStoreIndex: number;
 }
@@ -57,14 +57,21 @@ export interface Limits extends Obstacles {
  */
 interface Flow {
   readonly stream: Stream;
-  readonly targets: readonly { readonly range: Range; readonly share: number; readonly spread: Spread }[];
+  readonly targets: readonly {
+    readonly range: KeyRangeState;
+    readonly share: number;
+    readonly spread: WriteSpread;
+  }[];
   rate: number;
 }
 
 /** Returns the flows, and sets `inserts` and `updates` of their pieces. The caller must reset the previous rates to 0. */
 export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, limits: Limits): Flows {
   // A range has two spreads, so there are two caches: one for writes of new keys, and one for writes all over the data.
-  const spreadCaches = [new Map<Range, Spread>(), new Map<Range, Spread>()] as const;
+  const spreadCaches = [
+    new Map<KeyRangeState, WriteSpread>(),
+    new Map<KeyRangeState, WriteSpread>(),
+  ] as const;
   const flows = streams.flatMap((stream): Flow[] => {
     if (!(stream.offered > 0)) return [];
     const hasNewKeys = writesNewKeys(stream);
@@ -77,9 +84,9 @@ export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, 
     }));
     return [{ stream, targets, rate: stream.offered }];
   });
-  const refused = new Map<Cause, number>();
+  const refused = new Map<RefusingLimit, number>();
   // Reduces each flow to the share that `shareOf` returns, and records the rest as refused by `limit`.
-  const throttle = (limit: Cause, shareOf: (flow: Flow) => number) => {
+  const throttle = (limit: RefusingLimit, shareOf: (flow: Flow) => number) => {
     for (const flow of flows) {
       const share = Math.max(0, shareOf(flow));
       if (share > 1 - 1e-9) continue;
@@ -88,7 +95,7 @@ export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, 
     }
   };
   // Returns a rate for each store index. `factorOf` gives the part of a flow's rate that counts for a store.
-  const perStore = (factorOf: (spread: Spread, storeIndex: number, flow: Flow) => number) => {
+  const perStore = (factorOf: (spread: WriteSpread, storeIndex: number, flow: Flow) => number) => {
     const rates = new Float64Array(world.alive.length);
     for (const flow of flows)
       for (const { spread, share } of flow.targets)
@@ -159,7 +166,7 @@ export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, 
     ),
   );
   // The leader does half of the work and the followers share the rest, as in the formula `tikv_hot_cores`.
-  const followers = new Map<Spread, number>();
+  const followers = new Map<WriteSpread, number>();
   const cores = perStore((spread, storeIndex, { stream }) => {
     const [leads = 0, copies = 0] = [spread.leads[storeIndex], spread.copies[storeIndex]];
     const followerCount = cached(followers, spread, () => Math.max(1, sum([...spread.copies]) - 1));
@@ -194,7 +201,7 @@ export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, 
  * Returns the share of rows for which the row and all its index entries are accepted. `shareOf` gives the share for
  * one entry.
  */
-function acceptedRowShare(targets: Flow['targets'], shareOf: (spread: Spread) => number): number {
+function acceptedRowShare(targets: Flow['targets'], shareOf: (spread: WriteSpread) => number): number {
   let acceptedShare = 1;
   for (const { range, spread } of targets)
     for (let entry = targets.length === 1 ? 1 : range.part.entries; entry > 0; entry--)
@@ -203,8 +210,8 @@ function acceptedRowShare(targets: Flow['targets'], shareOf: (spread: Spread) =>
 }
 
 /** Returns the busiest Region of each key range. */
-function hottestOf(flows: readonly Flow[]): Map<Range, NonNullable<Flows['busiestRegion']>> {
-  const hottest = new Map<Range, NonNullable<Flows['busiestRegion']>>();
+function hottestOf(flows: readonly Flow[]): Map<KeyRangeState, NonNullable<Flows['busiestRegion']>> {
+  const hottest = new Map<KeyRangeState, NonNullable<Flows['busiestRegion']>>();
   for (const { targets, rate, stream } of flows) {
     for (const { range, share, spread } of targets) {
       const earlier = hottest.get(range);
@@ -217,8 +224,8 @@ function hottestOf(flows: readonly Flow[]): Map<Range, NonNullable<Flows['busies
 }
 
 /** Adds the rates of the flows to their pieces, and returns the pieces that take writes. */
-function applyRatesToPieces(flows: readonly Flow[]): Piece[] {
-  const written: Piece[] = [];
+function applyRatesToPieces(flows: readonly Flow[]): SimulatedRegion[] {
+  const written: SimulatedRegion[] = [];
   for (const { targets, rate, stream } of flows) {
     for (const { share, spread } of rate > 0 ? targets : []) {
       for (const [index, piece] of spread.pieces.entries()) {

@@ -6,7 +6,7 @@
 
 import type { Costs } from './costs';
 import type { Merges } from './merges';
-import type { Pieces, Range } from './pieces';
+import type { KeyRangeState, Pieces } from './pieces';
 
 /** The interval of garbage collection. Source: TiDB, tidb_gc_run_interval. */
 const roundMs = 10 * 60_000;
@@ -22,7 +22,7 @@ export const compactCheck = { regionMs: (5 * 60_000) / 100, share: 0.2 };
 
 /** A drop or a delete whose space is not reclaimed yet. `atMs` is the time of the statement. */
 interface Removal {
-  readonly range: Range;
+  readonly range: KeyRangeState;
   readonly atMs: number;
   /** The bytes still to be freed. Infinite for a drop. */
   bytes: number;
@@ -61,7 +61,7 @@ export class Garbage {
   }
 
   /** Drops a table's ranges, which stops their writes. Their files are deleted in the first GC round after the life time. */
-  drop(ranges: readonly Range[], atMs: number): void {
+  drop(ranges: readonly KeyRangeState[], atMs: number): void {
     const unlimited = Number.POSITIVE_INFINITY;
     for (const range of ranges) {
       range.isDropped = true;
@@ -73,7 +73,7 @@ export class Garbage {
    * Deletes a share of the rows, which at first takes more space because of the tombstones. `peers` is the number of
    * peers on a store, and decides how long compaction takes.
    */
-  delete(ranges: readonly Range[], share: number, atMs: number, peers: number): void {
+  delete(ranges: readonly KeyRangeState[], share: number, atMs: number, peers: number): void {
     for (const range of ranges) {
       const scheduledBytes = this.removals.reduce(
         (total, removal) => (removal.range === range ? total + removal.bytes : total),
@@ -153,7 +153,7 @@ export class Garbage {
   }
 
   /** Adds `bytes` to a range, in proportion to the sizes of its pieces. A negative number removes them. */
-  private resize(range: Range, bytes: number): void {
+  private resize(range: KeyRangeState, bytes: number): void {
     const fraction = bytes / (range.bytes || 1);
     this.addedBytes += bytes;
     for (const piece of range.pieces) {

@@ -7,7 +7,7 @@ import type { Description } from '../../model/description/describe';
 import { mergedSizeFactor } from '../../model/sizing/tables/regions';
 import type { World } from '../pd/world';
 import { randomKeys } from './parts';
-import type { Piece, Pieces } from './pieces';
+import type { Pieces, SimulatedRegion } from './pieces';
 
 /**
  * The merges per second for each unit of `merge-schedule-limit`. With the default limit of 8, this gives the slowest
@@ -32,7 +32,7 @@ export class Merges {
   ) {}
 
   /** Allows PD to merge the Regions of these pieces from `fromMs` on. */
-  allow(pieces: readonly Piece[], fromMs: number): void {
+  allow(pieces: readonly SimulatedRegion[], fromMs: number): void {
     for (const piece of pieces) piece.mergesFromMs = Math.max(piece.mergesFromMs ?? 0, fromMs);
     this.nextMs = Math.min(this.nextMs, fromMs);
     this.isAnyAllowed = true;
@@ -61,7 +61,7 @@ export class Merges {
    * Returns true if PD's merge checker would merge two adjacent Regions of a piece. If the piece's Regions are too
    * large, it also stops further checks of the piece.
    */
-  private isMergeable(piece: Piece): boolean {
+  private isMergeable(piece: SimulatedRegion): boolean {
     // `now` is PD's current view of the cluster.
     const { now, regions } = this.world;
     const region = regions[piece.id - 1];
@@ -84,7 +84,7 @@ export class Merges {
   }
 
   /** Returns the size up to which PD may merge a Region of this piece, by the limits on bytes and keys. */
-  private maxMergeBytes({ range }: Piece): number {
+  private maxMergeBytes({ range }: SimulatedRegion): number {
     const { config } = this.world.now;
     return Math.min(
       config.schedule.maxMergeRegionSizeMib * mib,
@@ -93,7 +93,7 @@ export class Merges {
   }
 
   /** Merges a piece's Regions for up to `seconds`, and returns the seconds used. */
-  private merge(piece: Piece, seconds: number, described: Description, limit: number): number {
+  private merge(piece: SimulatedRegion, seconds: number, described: Description, limit: number): number {
     const secondsPerMerge = Math.max(1 / (limit * mergesPerSecond), moveSeconds(described, piece));
     // Merging ends when the Regions' mean size reaches `maxMergeBytes` × `mergedSizeFactor`.
     const minRegions = Math.max(1, Math.ceil(piece.bytes / (this.maxMergeBytes(piece) * mergedSizeFactor)));
@@ -113,12 +113,12 @@ export class Merges {
    * Merges the only remaining Region of a piece into an adjacent piece, or into another table if the piece's table was
    * dropped. Returns the number of Regions removed.
    */
-  private absorb(piece: Piece, { view }: Description): number {
+  private absorb(piece: SimulatedRegion, { view }: Description): number {
     const { range, regions } = piece;
     const index = range.pieces.indexOf(piece);
     // A tail is a point where inserts with ascending keys arrive. A piece with a tail must stay a single Region, so it
     // can join only a piece of one Region. The count `randomKeys` (infinity) means that inserts arrive everywhere.
-    const hasTail = ({ tails }: Piece) => tails > 0 && tails < randomKeys;
+    const hasTail = ({ tails }: SimulatedRegion) => tails > 0 && tails < randomKeys;
     const target = [range.pieces[index + 1], range.pieces[index - 1]].find(
       (other) =>
         other && (other.mergesFromMs ?? 0) <= this.world.nowMs && (!hasTail(piece) || other.regions <= 1),
@@ -148,7 +148,10 @@ export class Merges {
  * Returns the seconds that it takes to move a Region's copies to the stores of the adjacent Region, as a merge
  * requires. The store limits decide that time, and do not apply to an empty Region.
  */
-function moveSeconds({ stores, storeLimits, view }: Description, { bytes, regions }: Piece): number {
+function moveSeconds(
+  { stores, storeLimits, view }: Description,
+  { bytes, regions }: SimulatedRegion,
+): number {
   const copies = view.config.replication.maxReplicas;
   // With probability `copies / stores`, a copy's store also holds the adjacent Region. The other copies must move. Each
   // move is weighted by its store limit cost, where a full Region of 96 MiB counts as 1.

@@ -29,7 +29,7 @@ const maxTails = 256;
 const maxTables = 24;
 
 /** The initial state of a key range. Sizes are for one uncompressed copy. */
-export interface Part {
+export interface KeyRangeStart {
   /** Undefined for the data that no table describes. */
   readonly table: string | undefined;
   readonly isRows: boolean;
@@ -54,7 +54,7 @@ export function partsOf(
   costs: Costs,
   scenarioTables: ReadonlySet<string>,
   hasClasses: boolean,
-): Part[] {
+): KeyRangeStart[] {
   const { tables } = described.demand.subject.workload;
   const bytesOf = ({ rows, indexes }: SizedTable) => rows.bytes + indexes.bytes;
   const largest = new Set(tables.toSorted((a, b) => bytesOf(b) - bytesOf(a)).slice(0, maxTables));
@@ -101,7 +101,11 @@ export function partsOf(
  * Returns a table's parts. Secondary indexes count as having random keys. A primary key that is not clustered is an
  * index too, and gets its own part if its keys rise.
  */
-function tableParts({ table, name, rows, indexes }: SizedTable, dataClass: number, rowBytes: number): Part[] {
+function tableParts(
+  { table, name, rows, indexes }: SizedTable,
+  dataClass: number,
+  rowBytes: number,
+): KeyRangeStart[] {
   const partitions = table.partitions?.value ?? 1;
   const tailsOf = (shards: number) => (shards * partitions > maxTails ? randomKeys : shards * partitions);
   const common = { table: name, dataClass, partitions };
@@ -109,7 +113,7 @@ function tableParts({ table, name, rows, indexes }: SizedTable, dataClass: numbe
   const primary = table.primary?.value;
   const risingIndexes =
     !isClustered(table) && (primary === 'auto_increment' || primary === 'sequential') ? 1 : 0;
-  const indexPart = (entries: number, tails: number): Part => ({
+  const indexPart = (entries: number, tails: number): KeyRangeStart => ({
     ...common,
     isRows: false,
     entryBytes: indexEntryBytes.mid,

@@ -5,14 +5,14 @@
 
 import type { RegionLimits } from '../../engines/placement/model/config';
 import type { World } from '../pd/world';
-import { type Part, randomKeys } from './parts';
+import { type KeyRangeStart, randomKeys } from './parts';
 import { wavesOf } from './split-waves';
 
 /** A simulated Region: one or more Regions of a part, on the same stores. Bytes are of one copy before compression. */
-export interface Piece {
+export interface SimulatedRegion {
   /** The id of the simulated Region in `World`. */
   readonly id: number;
-  readonly range: Range;
+  readonly range: KeyRangeState;
   bytes: number;
   regions: number;
   /** The piece's share of the inserts into its part. */
@@ -27,7 +27,7 @@ export interface Piece {
   /** The piece's size at which its Regions split next. */
   splitsAtBytes: number;
   /** The piece that collects the Regions that split off this tail. */
-  splitOffPiece: Piece | undefined;
+  splitOffPiece: SimulatedRegion | undefined;
   /** The time from which PD may merge the piece's Regions. Undefined if none has become small. */
   mergesFromMs: number | undefined;
   /** The accepted bytes per second of new rows, and of rows that replace others. */
@@ -36,10 +36,10 @@ export interface Piece {
 }
 
 /** The current state of a part. */
-export interface Range {
-  readonly part: Part;
+export interface KeyRangeState {
+  readonly part: KeyRangeStart;
   /** The pieces in key order. */
-  readonly pieces: Piece[];
+  readonly pieces: SimulatedRegion[];
   bytes: number;
   /** The amount of `bytes` that is deleted rows and their tombstones. */
   deadBytes: number;
@@ -53,10 +53,10 @@ export interface Range {
 }
 
 /** What a new piece starts with. */
-export type PieceContent = Pick<Piece, 'bytes' | 'regions' | 'share' | 'tails'>;
+export type PieceContent = Pick<SimulatedRegion, 'bytes' | 'regions' | 'share' | 'tails'>;
 
 /** Called when `bytes` of a piece have moved to another piece on the same stores. */
-export type SplitListener = (parent: Piece, child: Piece, bytes: number) => void;
+export type SplitListener = (parent: SimulatedRegion, child: SimulatedRegion, bytes: number) => void;
 
 /** The target number of pieces. With a few dozen on each store, PD can balance the disks to within a few percent. */
 const targetPieces = { perStore: 16, min: 512, max: 4096 };
@@ -65,7 +65,10 @@ const targetPieces = { perStore: 16, min: 512, max: 4096 };
 const busyShare = 1 / 8;
 
 /** Returns the range of a part before any piece is put into it. */
-export function emptyRange(part: Part, { splitSizeMib, maxSizeMib, splitKeys }: RegionLimits): Range {
+export function emptyRange(
+  part: KeyRangeStart,
+  { splitSizeMib, maxSizeMib, splitKeys }: RegionLimits,
+): KeyRangeState {
   return {
     part,
     pieces: [],
@@ -78,13 +81,13 @@ export function emptyRange(part: Part, { splitSizeMib, maxSizeMib, splitKeys }: 
 }
 
 export class Pieces {
-  readonly ranges: readonly Range[];
+  readonly ranges: readonly KeyRangeState[];
   readonly listeners: SplitListener[] = [];
   /** The number of splits of real Regions so far. */
   splits = 0;
   /** The bytes of old versions for each byte of data, beyond the initial amount. */
   private garbageRatio = 0;
-  private readonly changed = new Set<Piece>();
+  private readonly changed = new Set<SimulatedRegion>();
 
   /**
    * `diskPerByte` is the bytes on a TiKV disk for each byte of a copy. `copyBytes` is the initial disk size of a
@@ -92,7 +95,7 @@ export class Pieces {
    */
   constructor(
     private readonly world: World,
-    parts: readonly Part[],
+    parts: readonly KeyRangeStart[],
     limits: RegionLimits,
     private readonly sizes: { readonly diskPerByte: number; readonly copyBytes: number },
   ) {
@@ -115,15 +118,15 @@ export class Pieces {
   }
 
   /** Returns the ranges of a table, the rows first. */
-  rangesOf(table: string): Range[] {
+  rangesOf(table: string): KeyRangeState[] {
     return this.ranges.filter(({ part }) => part.table === table);
   }
 
   /** Creates the piece for a simulated Region, and inserts it after the piece `after` or at the end of the range. */
-  put(range: Range, id: number, content: PieceContent, after?: Piece): Piece {
+  put(range: KeyRangeState, id: number, content: PieceContent, after?: SimulatedRegion): SimulatedRegion {
     const { regions, share, tails } = content;
     // The fields are listed because every step reads all pieces, and V8 is slow on objects made by a spread.
-    const piece: Piece = {
+    const piece: SimulatedRegion = {
       id,
       range,
       bytes: 0,
@@ -147,7 +150,7 @@ export class Pieces {
   }
 
   /** Adds bytes to a piece. A negative number removes them. */
-  add(piece: Piece, bytes: number): void {
+  add(piece: SimulatedRegion, bytes: number): void {
     piece.bytes += bytes;
     piece.range.bytes += bytes;
     this.changed.add(piece);
@@ -157,7 +160,7 @@ export class Pieces {
    * Moves `content` out of a piece into a new piece on the same stores. The caller must update the parent's number of
    * Regions.
    */
-  cut(parent: Piece, content: PieceContent): Piece {
+  cut(parent: SimulatedRegion, content: PieceContent): SimulatedRegion {
     const child = this.put(parent.range, this.world.splitOff(parent.id), content, parent);
     this.add(parent, -content.bytes);
     parent.share -= content.share;
@@ -168,7 +171,7 @@ export class Pieces {
   }
 
   /** Makes a piece count as `regions` Regions of equal size. */
-  recount(piece: Piece, regions: number): void {
+  recount(piece: SimulatedRegion, regions: number): void {
     [piece.regions, piece.originalRegions, piece.splitsAtBytes] = [regions, regions, 0];
     this.changed.add(piece);
   }
@@ -215,7 +218,7 @@ export class Pieces {
   }
 
   /** Splits full Regions off a tail, as rising keys leave them behind. */
-  private splitTail(tail: Piece, targetPieceBytes: number): void {
+  private splitTail(tail: SimulatedRegion, targetPieceBytes: number): void {
     const { splitBytes, maxSizeFactor } = tail.range;
     const regionsPerPiece = Math.max(1, Math.floor(targetPieceBytes / splitBytes));
     for (let remaining = Math.floor(tail.bytes / splitBytes - maxSizeFactor) + 1; remaining > 0; ) {
@@ -241,7 +244,7 @@ export class Pieces {
   }
 
   /** Splits a Region with several tails, and divides the tails between the two halves. */
-  private splitShards(piece: Piece): void {
+  private splitShards(piece: SimulatedRegion): void {
     const tails = Math.max(1, Math.round(piece.tails * (1 - 1 / piece.range.maxSizeFactor)));
     const fraction = Math.min(tails, piece.tails - 1) / piece.tails;
     this.cut(piece, {
@@ -257,10 +260,10 @@ export class Pieces {
    * Counts the Region splits in a piece that grows evenly over its keys. Then cuts the piece until it is neither too
    * large nor too busy.
    */
-  private splitEvenly(piece: Piece, targetPieceBytes: number): void {
+  private splitEvenly(piece: SimulatedRegion, targetPieceBytes: number): void {
     const { splitBytes, maxSizeFactor } = piece.range;
     // Equal Regions reach the size limit together, so they split in waves.
-    const wavesIn = ({ bytes, originalRegions: childOriginalRegions }: Piece) =>
+    const wavesIn = ({ bytes, originalRegions: childOriginalRegions }: SimulatedRegion) =>
       wavesOf((bytes * (1 + this.garbageRatio)) / childOriginalRegions / splitBytes, maxSizeFactor);
     if (
       piece.regions > 0 &&
@@ -299,7 +302,7 @@ export class Pieces {
    * Returns true if `collector` can take the Regions that split off `tail`. It must still have Regions, get no inserts, and
    * be on the same stores.
    */
-  private canCollectFor(tail: Piece, collector: Piece): boolean {
+  private canCollectFor(tail: SimulatedRegion, collector: SimulatedRegion): boolean {
     const [peers = [], otherPeers = []] = [tail, collector].map(
       ({ id }) => this.world.regions[id - 1]?.peers,
     );

@@ -9,13 +9,13 @@ import type { Pace } from '../pd/pace';
 import type { AppliedOperator } from '../pd/patrol';
 import type { World } from '../pd/world';
 import { randomKeys } from './parts';
-import type { Piece, Pieces, Range } from './pieces';
+import type { KeyRangeState, Pieces, SimulatedRegion } from './pieces';
 
 /** The maximum number of new pieces. If there are more new Regions, each piece represents several. */
 const maxPieces = 512;
 
 /** Cuts each partition into `regions` Regions. Returns the pieces that were cut or created. */
-export function presplit(pieces: Pieces, range: Range, regions: number): Piece[] {
+export function presplit(pieces: Pieces, range: KeyRangeState, regions: number): SimulatedRegion[] {
   const cuts = (regions - 1) * range.part.partitions;
   // `share` is a piece's share of the inserts.
   const writtenPieces = range.pieces.filter(({ share }) => share > 0);
@@ -40,7 +40,7 @@ export function presplit(pieces: Pieces, range: Range, regions: number): Piece[]
 }
 
 /** Cuts a piece into `count` pieces with about equal shares of its inserts, and returns all of them. */
-function cutEvenly(pieces: Pieces, piece: Piece, count: number): Piece[] {
+function cutEvenly(pieces: Pieces, piece: SimulatedRegion, count: number): SimulatedRegion[] {
   const resulting = [piece];
   for (let piecesLeft = count; piecesLeft > 1; piecesLeft--) {
     const tails = piece.tails === randomKeys ? randomKeys : Math.floor(piece.tails / piecesLeft);
@@ -60,7 +60,7 @@ export function scatter(
   world: World,
   pace: Pace,
   choose: Choose,
-  pieces: readonly Piece[],
+  pieces: readonly SimulatedRegion[],
 ): AppliedOperator[] {
   const moves: AppliedOperator[] = [];
   let counts = noCounts;

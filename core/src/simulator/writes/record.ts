@@ -4,9 +4,9 @@ import { sum } from '../../base/collections/sum';
 import type { SeriesPoint } from '../../model/results/simulation/writes-result';
 import type { World } from '../pd/world';
 import type { Costs } from './costs';
-import type { Disk } from './disk';
-import type { Cause, Flows } from './flows';
-import type { Range } from './pieces';
+import type { SimulatedDisk } from './disk';
+import type { Flows, RefusingLimit } from './flows';
+import type { KeyRangeState } from './pieces';
 
 /** A Region counts as busy enough to be hot only above this fraction of its maximum write rate. */
 const harmlessShare = 0.02;
@@ -15,7 +15,7 @@ const harmlessShare = 0.02;
  * A key range that had a hot Region. A Region is hot if it takes more writes than an average store, or refuses writes.
  */
 export interface HotRange {
-  readonly range: Range;
+  readonly range: KeyRangeState;
   /** The store index of that Region's last leader. */
   readonly storeIndex: number;
   readonly seconds: number;
@@ -26,15 +26,15 @@ export class WriteRecord {
   offered = 0;
   accepted = 0;
   inserted = 0;
-  private readonly refused = new Map<Cause, number>();
-  private readonly hotRanges = new Map<Range, HotRange>();
+  private readonly refused = new Map<RefusingLimit, number>();
+  private readonly hotRanges = new Map<KeyRangeState, HotRange>();
   private writingSeconds = 0;
   /** The busiest store's share of the writes, integrated over `writingSeconds`. */
   private busiestShareSeconds = 0;
 
   constructor(
     private readonly world: World,
-    private readonly disks: readonly Disk[],
+    private readonly disks: readonly SimulatedDisk[],
   ) {}
 
   /** Records flows that have lasted for `seconds`. */
@@ -67,7 +67,7 @@ export class WriteRecord {
   }
 
   /** The limit that refused the most writes, or null. */
-  get limit(): Cause | null {
+  get limit(): RefusingLimit | null {
     const [largest] = [...this.refused].sort(([, a], [, b]) => b - a);
     return largest !== undefined && largest[1] > 0 ? largest[0] : null;
   }

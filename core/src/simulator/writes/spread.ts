@@ -4,7 +4,7 @@ import { majority } from '../../base/facts/majority';
 import { isLearner, type Region } from '../../engines/placement/model/region';
 import type { World } from '../pd/world';
 import { randomKeys } from './parts';
-import type { Piece, Range } from './pieces';
+import type { KeyRangeState, SimulatedRegion } from './pieces';
 
 /** The reason why a store that is up cannot write, by store index. */
 export type BlockedStores = ReadonlyMap<number, WriteRefusal>;
@@ -22,9 +22,9 @@ export interface Obstacles {
   readonly waitsForSite: WaitsForSite;
 }
 
-export interface Spread {
+export interface WriteSpread {
   /** The pieces that take writes, and the share of each. The shares add up to 1. */
-  readonly pieces: Piece[];
+  readonly pieces: SimulatedRegion[];
   readonly shares: number[];
   /** For each store index, the share of the writes that it leads, and the share for which it holds a copy. */
   readonly leads: Float64Array;
@@ -34,18 +34,23 @@ export interface Spread {
   readonly noSpaceShare: number;
   /** The largest share of the writes that a single Region receives, and the piece that contains this Region. */
   readonly busiestShare: number;
-  readonly busiestPiece: Piece | undefined;
+  readonly busiestPiece: SimulatedRegion | undefined;
 }
 
 /** Returns the spread. If `byKeys` is set, the writes go where new keys arrive, instead of evenly over the data. */
-export function spreadOf(world: World, range: Range, byKeys: boolean, obstacles: Obstacles): Spread {
+export function spreadOf(
+  world: World,
+  range: KeyRangeState,
+  byKeys: boolean,
+  obstacles: Obstacles,
+): WriteSpread {
   const [leads, copies] = [new Float64Array(world.alive.length), new Float64Array(world.alive.length)];
-  const pieces: Piece[] = [];
+  const pieces: SimulatedRegion[] = [];
   const shares: number[] = [];
   const hasNoObstacles =
     obstacles.blocked.size === 0 && (obstacles.waitsForSite === undefined || !world.alive.includes(0));
   let [total, accepted, noSpace, busiestShare] = [0, 0, 0, 0];
-  let busiestPiece: Piece | undefined;
+  let busiestPiece: SimulatedRegion | undefined;
   for (const piece of range.pieces) {
     const share = byKeys || range.bytes <= 0 ? piece.share : piece.bytes;
     const region = world.regions[piece.id - 1];

@@ -1,5 +1,5 @@
 /**
- * Builds the streams of writes that applications send: those of the plan, and those of the scenario. A `Range` is the
+ * Builds the streams of writes that applications send: those of the plan, and those of the scenario. A `KeyRangeState` is the
  * key range of a table's rows or indexes. `range.part` describes that data at the start of the simulation.
  */
 
@@ -7,14 +7,14 @@ import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import type { Description } from '../../model/description/describe';
 import type { Costs } from './costs';
-import type { Pieces, Range } from './pieces';
+import type { KeyRangeState, Pieces } from './pieces';
 
 /** A stream of rows with their index entries. If one Region refuses its entry, the whole row is not written. */
 export interface Stream {
   /** The bytes per second that the applications try to write, counted for one copy before compression. */
   readonly offered: number;
   /** The key ranges that the stream writes to, each with its share of the bytes. */
-  readonly targets: readonly { readonly range: Range; readonly share: number }[];
+  readonly targets: readonly { readonly range: KeyRangeState; readonly share: number }[];
   /**
    * The kind of writes:
    * - `insert`: new rows, at the position of their keys.
@@ -30,7 +30,7 @@ export interface Stream {
 }
 
 /** The load of a `do: write` event. */
-export interface Load {
+export interface WriteLoad {
   readonly table: string | undefined;
   readonly bytesPerSecond: number;
   readonly toMs: number;
@@ -55,7 +55,7 @@ export function writesNewKeys({ kind }: Stream): boolean {
   return kind === 'insert' || kind === 'rolling';
 }
 
-export function loadStreams({ table, bytesPerSecond }: Load, pieces: Pieces, costs: Costs): Stream[] {
+export function loadStreams({ table, bytesPerSecond }: WriteLoad, pieces: Pieces, costs: Costs): Stream[] {
   if (table === undefined) return evenStreams(bytesPerSecond, 'even', pieces, costs);
   const ranges = pieces.rangesOf(table).filter(({ isDropped }) => !isDropped);
   return ranges.length === 0 ? [] : [insertStream(bytesPerSecond, ranges, costs)];
@@ -93,7 +93,7 @@ export function planStreams(
   const rollingTables =
     rollingShare > 0 ? tables.filter((tableRanges) => tableRanges.some(hasRisingKeys)) : [];
   const updates = evenStreams(writeRate - insertRate, 'update', pieces, costs);
-  const writesTo = (tableRanges: readonly Range[]) => (stream: Stream) =>
+  const writesTo = (tableRanges: readonly KeyRangeState[]) => (stream: Stream) =>
     stream.targets.some(({ range }) => tableRanges.includes(range));
   const streams = [
     ...tables.map((tableRanges) =>
@@ -148,7 +148,7 @@ export function planStreams(
  * Returns true if a range holds rows with rising keys, so that each partition has a single tail: a point where the new
  * keys arrive.
  */
-function hasRisingKeys({ part, pieces }: Range): boolean {
+function hasRisingKeys({ part, pieces }: KeyRangeState): boolean {
   // The last test excludes a table that the simulation has sharded as a trial. Its pieces have more tails than the
   // table had at the start.
   return (
@@ -157,8 +157,8 @@ function hasRisingKeys({ part, pieces }: Range): boolean {
 }
 
 /** Returns a stream that inserts whole rows into the ranges of one table. */
-function insertStream(offered: number, ranges: readonly Range[], costs: Costs): Stream {
-  const bytesOf = ({ part }: Range) => part.entryBytes * part.entries;
+function insertStream(offered: number, ranges: readonly KeyRangeState[], costs: Costs): Stream {
+  const bytesOf = ({ part }: KeyRangeState) => part.entryBytes * part.entries;
   const rowBytes = sum(ranges.map(bytesOf));
   return {
     offered,

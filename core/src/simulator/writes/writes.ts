@@ -5,13 +5,13 @@ import { randomStream } from '../../base/random';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import { logRuleOf } from '../../model/disks/kept-log';
-import type { Layout } from '../pd/layout/regions';
+import type { RegionLayout } from '../pd/layout/regions';
 import type { Move, Pace } from '../pd/pace';
 import type { World } from '../pd/world';
 import { assignRegions } from './assign-regions';
 import { Absences } from './catch-up';
 import { Costs } from './costs';
-import { Disk } from './disk';
+import { SimulatedDisk } from './disk';
 import { type Flows, flowsOf } from './flows';
 import { Garbage } from './garbage';
 import { gatesOf } from './gates';
@@ -20,7 +20,7 @@ import { partsOf } from './parts';
 import { Pieces } from './pieces';
 import { WriteRecord } from './record';
 import type { BlockedStores, WaitsForSite } from './spread';
-import { type Load, loadStreams, noReads, planStreams } from './streams';
+import { loadStreams, noReads, planStreams, type WriteLoad } from './streams';
 
 export interface Writing {
   /** True if the plan's writes and growth continue throughout. */
@@ -66,9 +66,9 @@ export class Writes {
   readonly absences: Absences;
   readonly record: WriteRecord;
   /** The disk of each store, by store index. */
-  readonly disks: readonly Disk[];
+  readonly disks: readonly SimulatedDisk[];
   /** The loads of the scenario's `do: write` events. */
-  readonly loads: Load[] = [];
+  readonly loads: WriteLoad[] = [];
   flows: Flows | undefined;
   /** The time at which the rates must be recomputed. */
   nextMs = 0;
@@ -80,7 +80,7 @@ export class Writes {
   constructor(
     private readonly world: World,
     private readonly pace: Pace,
-    layout: Layout,
+    layout: RegionLayout,
     readonly writing: Writing,
     {
       start,
@@ -105,7 +105,9 @@ export class Writes {
     this.merges = new Merges(world, this.pieces);
     this.garbage = new Garbage(this.pieces, this.merges, costs);
     this.absences = new Absences(world, this.pieces, logRuleOf(start));
-    this.disks = described.stores.map((_, storeIndex) => new Disk(world, storeIndex, described, costs));
+    this.disks = described.stores.map(
+      (_, storeIndex) => new SimulatedDisk(world, storeIndex, described, costs),
+    );
     this.record = new WriteRecord(world, this.disks);
     this.measure();
   }

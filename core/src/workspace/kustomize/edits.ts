@@ -20,7 +20,7 @@ import { filesOf, manifestsOf } from '../../input/cluster/described-in';
 import type { ReadFile } from '../files';
 import { resolvePath } from '../paths';
 import { foldersMeant, isDelivered, type Layer, layersAbove, layersIn } from './layers';
-import { mayMatch, maySelect, namedTarget, readTarget, type Target } from './targets';
+import { mayMatch, maySelect, namedTarget, type PatchTarget, readTarget } from './targets';
 
 export const editKeys = [
   'patches',
@@ -46,7 +46,7 @@ interface Search {
   readonly objects: readonly MapNode[];
   /** True if the layer is known to include the cluster. Otherwise an edit must single the cluster out. */
   readonly isIncluded: boolean;
-  readonly selects: (target: Target) => boolean;
+  readonly selects: (target: PatchTarget) => boolean;
 }
 
 /** Returns each layer that includes a cluster, or whose folder is not known, with the edits that may change the cluster. */
@@ -62,7 +62,7 @@ export function editingLayers(cluster: Cluster, files: readonly ReadFile[]): Edi
   const editing = [...above, ...unplaced].map((layer) => {
     const isIncluded = layer.folder !== undefined;
     const { parts, unread } = withComponents(layer, files);
-    const selects = (target: Target) => {
+    const selects = (target: PatchTarget) => {
       const passed = [...above.flatMap((one) => withComponents(one, files).parts), ...parts];
       // The overlays in a folder that is not known may rename the objects.
       const isRewritten = (key: string) =>
@@ -152,7 +152,7 @@ function placesIn(layer: Layer, search: Search): string[] {
 }
 
 interface Edit {
-  readonly targets: readonly Target[];
+  readonly targets: readonly PatchTarget[];
   /** The file that has the patch, unless it is inline. */
   readonly path: string | undefined;
   /** The text of the patch. It is undefined for a file that is missing, and may be about the cluster. */
@@ -178,7 +178,7 @@ function readEdit(item: YamlNode, { file, delivery }: Layer, files: readonly Rea
 /** Returns false if an edit is known to change only other objects. */
 function mayChange({ targets, content }: Edit, { selects, isIncluded }: Search): boolean {
   const mentionsUs = content !== undefined && ourKinds.test(content);
-  const isNested = ({ kind }: Target) =>
+  const isNested = ({ kind }: PatchTarget) =>
     mentionsUs && kind !== undefined && deliveringKinds.some((one) => mayMatch(kind, one));
   if (targets.length > 0) return targets.some((target) => isNested(target) || selects(target));
   if (!mentionsUs) return content === undefined && isIncluded;

@@ -9,7 +9,7 @@ import { asMap, mapAt, textAt } from '../../base/text/tree/walk';
 import { isTemplate } from '../../base/text/yaml/templates';
 import type { Cluster } from '../../input/cluster/cluster';
 import { filesOf, manifestsOf } from '../../input/cluster/described-in';
-import { type Delivery, deliveriesIn, renderCommand } from '../../input/formats/gitops';
+import { deliveriesIn, type GitOpsSource, renderCommand } from '../../input/formats/gitops';
 import type { ReadFile } from '../files';
 import { isKustomization, pathsUnder } from '../overlays';
 import { folderOf, resolvePath, sameFolder } from '../paths';
@@ -21,7 +21,7 @@ export interface Layer {
   /** The folder that the layer renders. It is undefined if that is not among the files. */
   readonly folder: string | undefined;
   /** Set for an object of Flux or Argo CD. */
-  readonly delivery?: Delivery;
+  readonly delivery?: GitOpsSource;
 }
 
 /** Returns all layers among the files. An object has one for each folder that its path may mean. */

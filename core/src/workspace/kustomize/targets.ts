@@ -5,17 +5,17 @@ import { mapAt, scalarAt, textAt } from '../../base/text/tree/walk';
 import { isTemplate } from '../../base/text/yaml/templates';
 
 /** What a patch asks of an object. The first four are regular expressions, and must match the whole value. */
-export type Target = Partial<
+export type PatchTarget = Partial<
   Record<'group' | 'kind' | 'name' | 'namespace' | 'labelSelector' | 'annotationSelector', string | undefined>
 >;
 
-export function readTarget(map: MapNode): Target {
+export function readTarget(map: MapNode): PatchTarget {
   const keys = ['group', 'kind', 'name', 'namespace', 'labelSelector', 'annotationSelector'];
   return Object.fromEntries(keys.map((key) => [key, textAt(map, key) || undefined]));
 }
 
 /** Returns the target of a strategic merge patch that has none of its own: the object that it names. */
-export function namedTarget(patch: MapNode): Target {
+export function namedTarget(patch: MapNode): PatchTarget {
   const group = textAt(patch, 'apiVersion')?.split('/')[0];
   return { group, kind: textAt(patch, 'kind'), name: textAt(mapAt(patch, 'metadata'), 'name') };
 }
@@ -24,7 +24,11 @@ export function namedTarget(patch: MapNode): Target {
  * Returns whether a target may select an object. `isRewritten` says whether a layer sets a key, such as `namePrefix` or
  * that of a label. The object may then have another value than its file shows.
  */
-export function maySelect(target: Target, object: MapNode, isRewritten: (key: string) => boolean): boolean {
+export function maySelect(
+  target: PatchTarget,
+  object: MapNode,
+  isRewritten: (key: string) => boolean,
+): boolean {
   const metadata = mapAt(object, 'metadata');
   const { group, kind, name = '' } = namedTarget(object);
   const namespace = textAt(metadata, 'namespace');

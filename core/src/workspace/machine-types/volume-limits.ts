@@ -5,10 +5,10 @@ import { present } from '../../base/collections/present';
 import { statedSpeedOf } from '../../input/cluster/apply-plan';
 import {
   type Cluster,
-  type DiskSpeed,
   type Instance,
   isStore,
   type Resources,
+  type StatedDiskSpeed,
 } from '../../input/cluster/cluster';
 import type { Sourced } from '../../input/cluster/source';
 
@@ -45,12 +45,12 @@ function within(resources: Resources, storeCount: number): Resources {
   const { volumeIops, volumeBytesPerSecond } = resources.machineType?.value ?? {};
   const partOf = (whole: number | undefined): Sourced<number> | undefined =>
     whole === undefined ? undefined : { value: Math.floor(whole / storeCount), origin: 'derived' };
-  const limit = present<DiskSpeed>({
+  const limit = present<StatedDiskSpeed>({
     iops: partOf(volumeIops),
     bytesPerSecond: partOf(volumeBytesPerSecond),
   });
   const stated = statedSpeedOf(resources);
-  const slower = (key: keyof DiskSpeed) =>
+  const slower = (key: keyof StatedDiskSpeed) =>
     (stated[key]?.value ?? Infinity) < (limit[key]?.value ?? Infinity) ? stated[key] : limit[key];
   return present<Resources>({
     ...resources,

@@ -1,6 +1,6 @@
 /** Defines the notes that the edits of a proposal leave for the user. */
 
-import { type Arguments, type Message, message, type Template } from '../../base/messages/message';
+import { type Message, type MessageArguments, message, type Template } from '../../base/messages/message';
 
 /**
  * - `danger`: the change can lose data or disturb the service.
@@ -10,13 +10,13 @@ import { type Arguments, type Message, message, type Template } from '../../base
  * - `assumption`: the figures rest on it.
  * - `record`: it only says what the files got.
  */
-export type NoteKind = 'danger' | 'problem' | 'step' | 'file-step' | 'assumption' | 'record';
+export type ProposalNoteKind = 'danger' | 'problem' | 'step' | 'file-step' | 'assumption' | 'record';
 
 export interface Note extends Message {
   /** The default is `record` for a note, and `assumption` for a caveat. */
-  readonly kind?: NoteKind;
+  readonly kind?: ProposalNoteKind;
 }
 
-export function editNote(kind: NoteKind, template: Template, args?: Arguments): Note {
+export function editNote(kind: ProposalNoteKind, template: Template, args?: MessageArguments): Note {
   return { ...message(template, args), kind };
 }

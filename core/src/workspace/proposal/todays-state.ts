@@ -4,7 +4,7 @@ import type { MapNode } from '../../base/text/tree/node';
 import { asMap } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { RunningState } from '../../input/cluster/running';
-import type { Shown, ShownState } from '../../input/cluster/shown';
+import type { PastedFacts, ShownState } from '../../input/cluster/shown';
 import { withState } from '../../input/formats/pd/apply';
 import { absentNodes } from '../../model/description/absent-nodes';
 import { type Description, describeCluster } from '../../model/description/describe';
@@ -192,7 +192,7 @@ function shownAfter(
   wanted: Cluster,
   stayingById: ReadonlyMap<string, Instance>,
   { pdLeader }: Outdated,
-): Shown | undefined {
+): PastedFacts | undefined {
   const { silent, leaving } = absentNodes(today);
   const states = new Map<string, ShownState>();
   for (const node of [...leaving, ...silent]) {

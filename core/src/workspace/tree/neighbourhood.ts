@@ -55,7 +55,7 @@ export interface FileView<F extends Located> {
   analysed(file: F): ReadFile | undefined;
 }
 
-export interface Candidate<F> {
+export interface CandidateFile<F> {
   readonly file: F;
   /** A file is `named` in a text, has a name `implied` by convention, or is only `listed` in a folder. */
   readonly link: 'named' | 'implied' | 'listed';
@@ -71,10 +71,10 @@ export function namedTopologies<F extends Located>(main: F, view: FileView<F>): 
 }
 
 /** Returns the files to load for `main`. One file may name the next, so ask again after loading them. */
-export function candidatesFor<F extends Located>(main: F, view: FileView<F>): Candidate<F>[] {
+export function candidatesFor<F extends Located>(main: F, view: FileView<F>): CandidateFile<F>[] {
   const topologies = namedTopologies(main, view);
-  const byPath = new Map<string, Candidate<F>>();
-  const add = (file: F | undefined, link: Candidate<F>['link']) => {
+  const byPath = new Map<string, CandidateFile<F>>();
+  const add = (file: F | undefined, link: CandidateFile<F>['link']) => {
     if (file && file.path !== main.path && !byPath.has(file.path)) byPath.set(file.path, { file, link });
   };
   for (const topology of topologies) add(topology, 'named');
@@ -145,8 +145,8 @@ function clusterAbove<F extends Located>(main: F, view: FileView<F>): { searched
 }
 
 /** Returns those of a cluster's files that its rules and policies need. They get no findings of their own. */
-function forPlacement<F extends Located>(candidates: readonly Candidate<F>[]): Candidate<F>[] {
-  return candidates.flatMap((candidate): Candidate<F>[] => {
+function forPlacement<F extends Located>(candidates: readonly CandidateFile<F>[]): CandidateFile<F>[] {
+  return candidates.flatMap((candidate): CandidateFile<F>[] => {
     const { path } = candidate.file;
     if (isDumpName(path)) return [candidate];
     return mayBelong(path) ? [{ ...candidate, link: 'listed' }] : [];
@@ -160,7 +160,7 @@ function asListed(name: string, listing: readonly string[]): string {
 }
 
 /** Returns the candidates that belong to `main`. One that is only listed must concern the same cluster. */
-export function neighbourhoodOf<F extends Located>(main: F, view: FileView<F>): Candidate<F>[] {
+export function neighbourhoodOf<F extends Located>(main: F, view: FileView<F>): CandidateFile<F>[] {
   const candidates = candidatesFor(main, view);
   const linked = candidates.filter(({ link }) => link !== 'listed');
   if (!candidates.some(({ file, link }) => link === 'listed' && view.analysed(file))) return linked;
@@ -174,7 +174,7 @@ export function neighbourhoodOf<F extends Located>(main: F, view: FileView<F>): 
   const related = [main, ...namedTopologies(main, view)].flatMap((from) =>
     relatedTo(from, files, view).map(({ parsed }) => parsed.path),
   );
-  return candidates.flatMap((candidate): Candidate<F>[] => {
+  return candidates.flatMap((candidate): CandidateFile<F>[] => {
     if (candidate.link !== 'listed' || related.includes(candidate.file.path)) return [candidate];
     const isBesideCluster =
       view.analysed(main)?.read.clusters.length && !isBelow(candidate.file.path, main.path);

@@ -1,7 +1,7 @@
 /** The law of one figure for one fact: it collects what each command says on a topic, and lists the differences. */
 
 import { check, compare, type Outcome, simulate, size, survive } from '#core/index';
-import type { Purchase } from '#core/model/results/remedy';
+import type { PurchaseLine } from '#core/model/results/remedy';
 import type { FailureResult, SimulateResult, SurviveResult } from '#core/model/results/results';
 import { diskFill } from '#core/model/results/simulation/disk-fill';
 import type { SizeResult } from '#core/model/results/size-result';
@@ -180,7 +180,7 @@ function orders(
 }
 
 /** Returns the most new nodes that run on one day. Those that are given back may be bought again. */
-function mostAtOnce(purchases: readonly Purchase[]): number {
+function mostAtOnce(purchases: readonly PurchaseLine[]): number {
   const runningOn = (day: string) =>
     purchases
       .filter(({ neededBy, until }) => (neededBy ?? '') <= day && (until === null || until > day))

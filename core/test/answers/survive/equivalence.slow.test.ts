@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { type SurvivalModel, survivalModels } from '#core/answers/judge/model';
 import { addEveryPair, countPairs, FailureClasses } from '#core/answers/survive/classes';
-import { type Judgement, judgingLevel } from '#core/answers/survive/matrix';
+import { judgingLevel, type LossJudgement } from '#core/answers/survive/matrix';
 import { judgeOf } from '#core/answers/survive/survive';
 import { rendered } from '#core/base/messages/rendered';
 import { toEnd } from '#core/base/steps';
@@ -60,7 +60,7 @@ function topology({ stores, crowd, pd, tidb, replicas, levels, isolation }: Draw
 }
 
 /** Of a sample alike failures are counted together: each by itself is off by what chance makes of 8192 Regions. */
-function assertAlike(one: Judgement, all: Judgement, model: SurvivalModel): void {
+function assertAlike(one: LossJudgement, all: LossJudgement, model: SurvivalModel): void {
   if (model.regionSample() === undefined) {
     assert.deepEqual(rendered<unknown>(one, 'en'), rendered<unknown>(all, 'en'));
     return;

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert';
 import { parseQuantity } from '#core/base/units/parse-quantity';
-import type { FigureContext } from '#core/base/units/spelling';
+import type { QuantityContext } from '#core/base/units/spelling';
 
 /** Returns the bytes a second, or else the suggestions. */
-function read(text: string, context?: FigureContext) {
+function read(text: string, context?: QuantityContext) {
   const parsed = parseQuantity(text, 'byteRate', context);
   return parsed.ok ? parsed.value.mid : parsed.problem.suggestions;
 }
@@ -22,7 +22,7 @@ const ofNetworks: readonly Row[] = [
   [['100 Mbit/s', '100 MB/s'], '100MBPS', '100MB', '100 mb/sec', '100 meg', '100兆/秒'],
 ];
 
-const rows: readonly (readonly [FigureContext | undefined, readonly Row[]])[] = [
+const rows: readonly (readonly [QuantityContext | undefined, readonly Row[]])[] = [
   ['link', [...ofNetworks, [['100 Mbit/s', '100 MB/s'], '100M', '100兆', '100兆专线']]],
   ['network', [...ofNetworks, [1e8 / 8, '100M', '100兆'], [['25 Gbit/s', '25 Mbit/s'], '25']]],
   // The rate of a disk is in bytes, unless it says otherwise.

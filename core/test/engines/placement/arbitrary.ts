@@ -1,8 +1,8 @@
 /** Random clusters, small enough for a second implementation that tries everything. */
 import fc from 'fast-check';
 import type { Peer, PeerRole, Region } from '#core/engines/placement/model/region';
-import type { LabelConstraint, Rule, RuleRole } from '#core/engines/placement/model/rule';
-import type { NodeState, Store } from '#core/engines/placement/model/store';
+import type { LabelConstraint, PdRule, RuleRole } from '#core/engines/placement/model/rule';
+import type { Store, StoreLifeStage } from '#core/engines/placement/model/store';
 import { gib, nowMs, region, rule, store } from './builders';
 
 export const labelKeys = ['zone', 'Rack', 'host'];
@@ -14,7 +14,7 @@ export const stores: fc.Arbitrary<readonly Store[]> = fc
     fc.record({
       values: fc.tuple(labelValue, labelValue, labelValue),
       engine: fc.constantFrom('', '', '', 'tiflash', 'tikv'),
-      nodeState: fc.constantFrom<NodeState>(
+      nodeState: fc.constantFrom<StoreLifeStage>(
         'Serving',
         'Serving',
         'Serving',
@@ -48,7 +48,7 @@ const constraint: fc.Arbitrary<LabelConstraint> = fc.record({
   values: fc.subarray(['a', 'b', 'tiflash']),
 });
 
-export const rules: fc.Arbitrary<readonly Rule[]> = fc
+export const rules: fc.Arbitrary<readonly PdRule[]> = fc
   .array(
     fc.record({
       role: fc.constantFrom<RuleRole>('voter', 'voter', 'follower', 'learner', 'leader'),

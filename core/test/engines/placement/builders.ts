@@ -7,9 +7,9 @@ import {
   type ScheduleConfig,
 } from '#core/engines/placement/model/config';
 import type { Peer, PeerRole, Region } from '#core/engines/placement/model/region';
-import type { Rule } from '#core/engines/placement/model/rule';
+import type { PdRule } from '#core/engines/placement/model/rule';
 import { blankStore, type Store } from '#core/engines/placement/model/store';
-import type { Groups } from '#core/engines/placement/rules/order';
+import type { RuleGroups } from '#core/engines/placement/rules/order';
 import { ruleList, ruleView } from '#core/engines/placement/rules/rule-list';
 
 export const nowMs = 100_000_000;
@@ -71,7 +71,7 @@ export function region(peers: string, changes: Partial<Region> = {}): Region {
 }
 
 /** Three voters without labels, unless said otherwise. */
-export function rule(id: string, changes: Partial<Rule> = {}): Rule {
+export function rule(id: string, changes: Partial<PdRule> = {}): PdRule {
   return {
     groupId: 'pd',
     id,
@@ -102,9 +102,9 @@ export function config(
 
 export function view(
   stores: readonly Store[],
-  rules: readonly Rule[] = [rule('default')],
+  rules: readonly PdRule[] = [rule('default')],
   settings: Config = defaultConfig,
-  groups: Groups = new Map(),
+  groups: RuleGroups = new Map(),
 ): ClusterView {
   const list = ruleList(rules, groups);
   return clusterView({

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import type { CheckResult } from '#core/engines/placement/checker/check-result';
+import type { CheckerResult } from '#core/engines/placement/checker/check-result';
 import { checkJointState } from '#core/engines/placement/checker/joint-state-checker';
 import { checkLearners } from '#core/engines/placement/checker/learner-checker';
 import { checkReplicas } from '#core/engines/placement/checker/replica-checker';
@@ -11,7 +11,7 @@ import { explainStore } from '#core/engines/placement/explain/explain-store';
 import type { defaultConfig } from '#core/engines/placement/model/config';
 import type { Operator } from '#core/engines/placement/model/operator';
 import type { Region } from '#core/engines/placement/model/region';
-import type { Rule } from '#core/engines/placement/model/rule';
+import type { PdRule } from '#core/engines/placement/model/rule';
 import type { Store } from '#core/engines/placement/model/store';
 import { profileOf } from '#core/engines/placement/profile';
 import { runs } from '../../../../tools/mocha/runs';
@@ -32,7 +32,7 @@ function said(operator: Operator | undefined): string {
   return [operator.description, ...added, ...removed].join(' ');
 }
 
-const everySaid = (check: (choose: Choose) => CheckResult) => {
+const everySaid = (check: (choose: Choose) => CheckerResult) => {
   const all = everyOutcome(check).map(({ operator, waiting }) =>
     operator === undefined && waiting !== undefined ? `waits: ${waiting}` : said(operator),
   );
@@ -148,7 +148,7 @@ describe('the rule checker', () => {
   const learner = rule('learner', { role: 'learner', count: 1, index: 1, labelConstraints: inZone('c') });
   const two = rule('two', { count: 2 });
   const goes = { nodeState: 'Removing' } as const;
-  const rows: readonly (readonly [string, readonly Store[], readonly Rule[], Region, string])[] = [
+  const rows: readonly (readonly [string, readonly Store[], readonly PdRule[], Region, string])[] = [
     ['leaves a good Region alone', six, [three], region('1* 3 5'), 'nothing'],
     ['needs a leader', six, [three], region('1 3'), 'nothing'],
     [

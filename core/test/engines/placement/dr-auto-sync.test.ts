@@ -8,14 +8,14 @@ import {
   firstDrStatus,
 } from '#core/engines/placement/dr-auto-sync/status';
 import { type DrInput, stepDrAutoSync } from '#core/engines/placement/dr-auto-sync/step';
-import type { Rule } from '#core/engines/placement/model/rule';
+import type { PdRule } from '#core/engines/placement/model/rule';
 import type { Store } from '#core/engines/placement/model/store';
 import { newestProfile, profileOf } from '#core/engines/placement/profile';
 import { nowMs, rule, silentFor, store } from './builders';
 
 const config: DrAutoSyncConfig = { ...defaultDrAutoSync, labelKey: 'az', primary: 'east', dr: 'west' };
 const within = (site: string) => [{ key: 'az', op: 'in' as const, values: [site] }];
-const threeAndTwo: readonly Rule[] = [
+const threeAndTwo: readonly PdRule[] = [
   rule('east', { count: 3, labelConstraints: within('east') }),
   rule('west', { count: 2, labelConstraints: within('west') }),
 ];
@@ -45,7 +45,7 @@ const confirmedBy = ({ state, stateId }: DrStatus, ...ids: readonly number[]) =>
   new Map(ids.map((id) => [id, { state, stateId }]));
 
 describe('DR auto-sync leaves `sync`', () => {
-  const rows: readonly (readonly [string, string, readonly Rule[], string])[] = [
+  const rows: readonly (readonly [string, string, readonly PdRule[], string])[] = [
     ['not while every site is up', 'e e e w w', threeAndTwo, 'sync'],
     ['not where a voter of the DR site is left', 'e e e w w!', threeAndTwo, 'sync'],
     ['where no voter of the DR site is left', 'e e e w! w!', threeAndTwo, 'async_wait'],

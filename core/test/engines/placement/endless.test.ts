@@ -5,7 +5,7 @@ import { checkRegion } from '#core/engines/placement/controller/check-region';
 import type { ClusterView } from '#core/engines/placement/model/cluster-view';
 import type { Operator } from '#core/engines/placement/model/operator';
 import type { Region } from '#core/engines/placement/model/region';
-import type { Rule } from '#core/engines/placement/model/rule';
+import type { PdRule } from '#core/engines/placement/model/rule';
 import type { Store } from '#core/engines/placement/model/store';
 import { applyOperator } from '#core/engines/placement/operator/apply';
 import { Influence } from '#core/engines/placement/operator/influence';
@@ -14,7 +14,7 @@ import { balanceRegion } from '#core/engines/placement/schedulers/balance-region
 import { RegionIndex } from '#core/engines/placement/schedulers/region-index';
 import { scatterRegion } from '#core/engines/placement/schedulers/scatter';
 import { noCounts } from '#core/engines/placement/schedulers/scatter-counts';
-import { allKeys, type Scheduling, searchAll } from '#core/engines/placement/schedulers/scheduling';
+import { allKeys, type SchedulerRound, searchAll } from '#core/engines/placement/schedulers/scheduling';
 import { runs } from '../../../../tools/mocha/runs';
 import { seeded } from './settle/pd-result';
 import { Tally } from './settle/tally';
@@ -67,7 +67,7 @@ function stored({ isTwin, labels, nodeState, heardMs, isBusy, full }: DrawnStore
   };
 }
 
-const constraints = fc.constantFrom<Rule['labelConstraints']>(
+const constraints = fc.constantFrom<PdRule['labelConstraints']>(
   [],
   [],
   [{ key: 'zone', op: 'in', values: ['z1'] }],
@@ -80,7 +80,7 @@ const constraints = fc.constantFrom<Rule['labelConstraints']>(
 /** Rules that hold one another up, or cannot be met, among them. */
 const anyRules = fc.array(
   fc.record({
-    role: fc.constantFrom<Rule['role']>('voter', 'voter', 'follower', 'learner'),
+    role: fc.constantFrom<PdRule['role']>('voter', 'voter', 'follower', 'learner'),
     count: fc.integer({ min: 1, max: 4 }),
     labelConstraints: constraints,
     locationLabels: fc.constantFrom<readonly string[]>([], ['zone'], ['zone', 'host'], ['nothing']),
@@ -168,7 +168,7 @@ class Game {
     return running.length;
   }
 
-  private scheduled(scheduler: (scheduling: Scheduling) => readonly Operator[]): number {
+  private scheduled(scheduler: (scheduling: SchedulerRound) => readonly Operator[]): number {
     const regions = new RegionIndex(this.regions);
     const made = scheduler({
       view: this.view,

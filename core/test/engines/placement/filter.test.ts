@@ -15,7 +15,7 @@ import { defaultConfig } from '#core/engines/placement/model/config';
 import type { Region } from '#core/engines/placement/model/region';
 import type { Store } from '#core/engines/placement/model/store';
 import { profileOf } from '#core/engines/placement/profile';
-import type { Direction, TraceEntry } from '#core/engines/placement/trace';
+import type { StoreSide, TraceEntry } from '#core/engines/placement/trace';
 import { config, gib, region, rule, silentFor, store, view } from './builders';
 
 const full = { addPeer: true, removePeer: true, sendSnapshot: true };
@@ -28,7 +28,7 @@ describe('the state of a store', () => {
   const rows: readonly (readonly [
     string,
     StateFilterOptions,
-    Direction,
+    StoreSide,
     Partial<Store>,
     string | undefined,
   ])[] = [

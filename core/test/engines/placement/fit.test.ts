@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { fitPeers } from '#core/engines/placement/fit/fit-region';
 import { canReplace, type RegionFit } from '#core/engines/placement/fit/region-fit';
 import type { Region } from '#core/engines/placement/model/region';
-import type { Rule } from '#core/engines/placement/model/rule';
+import type { PdRule } from '#core/engines/placement/model/rule';
 import type { Store } from '#core/engines/placement/model/store';
 import { isolationScore } from '#core/engines/placement/score/distinct';
 import { runs } from '../../../../tools/mocha/runs';
@@ -16,7 +16,12 @@ const six = ['a1', 'a2', 'b1', 'b2', 'c1', 'c2'].map((place, at) =>
   store(at + 1, `zone=${place[0]} host=${place}`),
 );
 
-function fitOf(of: Region, rules: readonly Rule[], stores: readonly Store[] = six, supportsWitness = false) {
+function fitOf(
+  of: Region,
+  rules: readonly PdRule[],
+  stores: readonly Store[] = six,
+  supportsWitness = false,
+) {
   const own = of.peers.flatMap(({ storeId }) => stores.find(({ id }) => id === storeId) ?? []);
   return fitPeers({ region: of, rules, stores: own, supportsWitness });
 }
@@ -36,7 +41,7 @@ describe('the fit of peers to rules', () => {
   const leader = rule('leader', { role: 'leader', count: 1 });
   const follower = rule('follower', { role: 'follower', count: 2 });
   const inB = { key: 'zone', op: 'in', values: ['b'] } as const;
-  const rows: readonly (readonly [string, Region, readonly Rule[], string])[] = [
+  const rows: readonly (readonly [string, Region, readonly PdRule[], string])[] = [
     ['takes all that there is', region('1* 3 5'), [a], 'a:1,3,5() orphans:'],
     ['leaves out what stands nearest', region('1* 2 3 5'), [a], 'a:1,3,5() orphans:2'],
     ['takes the lowest ids of a tie', region('6* 5 4 2'), [a], 'a:2,4,5() orphans:6'],

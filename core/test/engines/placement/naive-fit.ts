@@ -6,7 +6,7 @@
 import type { FitInput } from '#core/engines/placement/fit/fit-region';
 import { matchesConstraints } from '#core/engines/placement/label-constraint';
 import type { Peer } from '#core/engines/placement/model/region';
-import type { Rule } from '#core/engines/placement/model/rule';
+import type { PdRule } from '#core/engines/placement/model/rule';
 import type { Store } from '#core/engines/placement/model/store';
 
 export interface NaiveFit {
@@ -60,7 +60,7 @@ export function naiveFit(input: FitInput): NaiveFit {
 function* ways(
   input: FitInput,
   free: readonly Peer[],
-  rules: readonly Rule[],
+  rules: readonly PdRule[],
   at: number,
 ): Generator<readonly (readonly Peer[])[]> {
   const rule = rules[at];
@@ -103,10 +103,10 @@ function beats(input: FitInput, a: readonly (readonly Peer[])[], b: readonly (re
   return false;
 }
 
-function judged(input: FitInput, rule: Rule, peers: readonly Peer[]): NaiveRuleFit {
+function judged(input: FitInput, rule: PdRule, peers: readonly Peer[]): NaiveRuleFit {
   const stores = peers.flatMap((peer) => storeOf(input, peer) ?? []);
   const leads = (peer: Peer) => peer.id === input.region.leader?.id;
-  const fits: Readonly<Record<Rule['role'], (peer: Peer) => boolean>> = {
+  const fits: Readonly<Record<PdRule['role'], (peer: Peer) => boolean>> = {
     voter: ({ role }) => role !== 'learner',
     leader: leads,
     follower: (peer) => peer.role !== 'learner' && !leads(peer),

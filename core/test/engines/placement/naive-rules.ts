@@ -11,7 +11,7 @@ import { matchesConstraints } from '#core/engines/placement/label-constraint';
 import type { ClusterView } from '#core/engines/placement/model/cluster-view';
 import type { Operator } from '#core/engines/placement/model/operator';
 import type { Peer, Region } from '#core/engines/placement/model/region';
-import type { Rule } from '#core/engines/placement/model/rule';
+import type { PdRule } from '#core/engines/placement/model/rule';
 import type { Store } from '#core/engines/placement/model/store';
 import * as make from '#core/engines/placement/operator/build';
 import {
@@ -85,7 +85,7 @@ function naiveTakeover(cluster: NaiveCluster, fit: RegionFit, { peers }: RuleFit
 }
 
 class NaiveRule {
-  private readonly rule: Rule;
+  private readonly rule: PdRule;
 
   constructor(
     private readonly cluster: NaiveCluster,

@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import type { ClusterView } from '#core/engines/placement/model/cluster-view';
 import { isLearner, type Peer, type Region } from '#core/engines/placement/model/region';
 import { peerRoleOf, type RuleRole } from '#core/engines/placement/model/rule';
-import type { Step } from '#core/engines/placement/model/step';
+import type { OperatorStep } from '#core/engines/placement/model/step';
 import {
   buildRequestedOperator,
   createAddPeer,
@@ -181,7 +181,7 @@ describe('the operator builder', () => {
 /** What a Region is after the steps, played one by one as TiKV would. */
 function play(
   start: Region,
-  steps: readonly Step[],
+  steps: readonly OperatorStep[],
 ): { readonly peers: ReadonlyMap<number, string>; readonly leader: number } {
   const peers = new Map(start.peers.map((peer) => [peer.storeId, isLearner(peer) ? 'learner' : 'voter']));
   let leader = start.leader?.storeId ?? 0;

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { decodeKey } from '#core/engines/placement/encoded-key';
-import type { Rule, RuleGroup } from '#core/engines/placement/model/rule';
+import type { PdRule, RuleGroup } from '#core/engines/placement/model/rule';
 import { changeRules, type RuleChange } from '#core/engines/placement/rules/change';
 import { defaultRules, tiflashGroup, tiflashRule } from '#core/engines/placement/rules/default-rules';
 import { compareText, rulesThatApply } from '#core/engines/placement/rules/order';
@@ -9,14 +9,18 @@ import { changeReplication } from '#core/engines/placement/rules/replication-cha
 import type { RuleErrorCode } from '#core/engines/placement/rules/rule-error';
 import { ruleList, ruleView } from '#core/engines/placement/rules/rule-list';
 import { type RuleSet, ruleSet } from '#core/engines/placement/rules/rule-set';
-import { type RuleContext, type RuleDraft, validateRule } from '#core/engines/placement/rules/validate';
+import {
+  type RuleDraft,
+  type RuleValidationContext,
+  validateRule,
+} from '#core/engines/placement/rules/validate';
 import { config, rule, store } from './builders';
 
 const group = (id: string, index: number, override = false): RuleGroup => ({ id, index, override });
 const groupsOf = (...groups: readonly RuleGroup[]) => new Map(groups.map((one) => [one.id, one]));
-const named = (rules: readonly Rule[]) => rules.map(({ groupId, id }) => `${groupId}/${id}`).join(' ');
+const named = (rules: readonly PdRule[]) => rules.map(({ groupId, id }) => `${groupId}/${id}`).join(' ');
 /** `pd/default@index`, with a `!` where it overrides. */
-function written(text: string): Rule {
+function written(text: string): PdRule {
   const [, groupId = '', id = '', index = '0', mark] = /^(\w+)\/(\w+)(?:@(\d+))?(!)?$/.exec(text) ?? [];
   return rule(id, { groupId, index: Number(index), override: mark === '!' });
 }
@@ -46,7 +50,7 @@ describe('the order of rules, and overriding', () => {
 });
 
 describe('the key space cut by rules', () => {
-  const rows: readonly (readonly [string, readonly Rule[], RuleErrorCode])[] = [
+  const rows: readonly (readonly [string, readonly PdRule[], RuleErrorCode])[] = [
     ['no rule', [], 'no-rule-left'],
     ['a gap', [rule('a', { endKey: 'aa' }), rule('b', { startKey: 'bb' })], 'range-without-rule'],
     ['an end', [rule('a', { endKey: 'aa' })], 'range-without-rule'],
@@ -85,9 +89,9 @@ describe('the key space cut by rules', () => {
 });
 
 describe('a rule that PD is given', () => {
-  const context: RuleContext = { keyType: 'raw', maxReplicas: 3, stores: [store(1, 'zone=a')] };
+  const context: RuleValidationContext = { keyType: 'raw', maxReplicas: 3, stores: [store(1, 'zone=a')] };
   const constraint = (key: string, op: string, ...values: readonly string[]) => [{ key, op, values }];
-  const rows: readonly (readonly [string, Partial<RuleDraft>, Partial<RuleContext>, string])[] = [
+  const rows: readonly (readonly [string, Partial<RuleDraft>, Partial<RuleValidationContext>, string])[] = [
     ['is taken', {}, {}, 'taken'],
     ['has keys that are no hexadecimal text', { startKey: 'xy' }, {}, 'hex start_key'],
     ['has half a byte', { endKey: 'abc' }, {}, 'hex end_key'],
@@ -154,7 +158,7 @@ describe('a rule that PD is given', () => {
 });
 
 describe('a change of the rules', () => {
-  const set = (rules: readonly Rule[], groups: readonly RuleGroup[] = []): RuleSet => {
+  const set = (rules: readonly PdRule[], groups: readonly RuleGroup[] = []): RuleSet => {
     const made = ruleSet(rules, groups);
     if (!made.ok) throw new Error(made.error.code);
     return made.value;
@@ -230,7 +234,7 @@ describe('a change of the rules', () => {
 describe('the replication settings with rules on', () => {
   const { replication } = config({}, { locationLabels: ['zone'] });
   const rules = defaultRules(replication, false);
-  const rows: readonly (readonly [string, readonly Rule[], Partial<typeof replication>, string])[] = [
+  const rows: readonly (readonly [string, readonly PdRule[], Partial<typeof replication>, string])[] = [
     ['are written into the rule', rules, { maxReplicas: 5 }, '5 zone'],
     ['stay where nothing changes', [], {}, ''],
     ['need the rule', [], { maxReplicas: 5 }, 'default-rule-missing'],

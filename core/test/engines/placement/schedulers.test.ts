@@ -13,7 +13,7 @@ import { evictLeader } from '#core/engines/placement/schedulers/evict-leader';
 import {
   allKeys,
   oneTarget,
-  type Scheduling,
+  type SchedulerRound,
   searchSome,
 } from '#core/engines/placement/schedulers/scheduling';
 import { scheduling } from './scheduling';
@@ -30,7 +30,7 @@ const filled = (counts: readonly number[]) =>
 function rounds(
   cluster: ClusterView,
   regions: readonly Region[],
-  round: (scheduling: Scheduling) => readonly Operator[],
+  round: (scheduling: SchedulerRound) => readonly Operator[],
 ): readonly string[] {
   const told = everyOutcome((choose) =>
     round(scheduling(cluster, regions, choose))

@@ -3,14 +3,14 @@ import type { ClusterView } from '#core/engines/placement/model/cluster-view';
 import type { Region } from '#core/engines/placement/model/region';
 import { Influence } from '#core/engines/placement/operator/influence';
 import { RegionIndex } from '#core/engines/placement/schedulers/region-index';
-import { allKeys, type Scheduling, searchAll } from '#core/engines/placement/schedulers/scheduling';
+import { allKeys, type SchedulerRound, searchAll } from '#core/engines/placement/schedulers/scheduling';
 
 /** What a scheduler is given at the start of a round, with nothing under way. */
 export function scheduling(
   view: ClusterView,
   regions: readonly Region[],
   choose: Choose = takeFirst,
-): Scheduling {
+): SchedulerRound {
   const index = new RegionIndex(regions);
   return {
     view,

@@ -6,8 +6,8 @@ import {
 } from '#core/engines/placement/model/cluster-view';
 import { type Config, defaultConfig } from '#core/engines/placement/model/config';
 import type { Peer, PeerRole, Region } from '#core/engines/placement/model/region';
-import type { Rule } from '#core/engines/placement/model/rule';
-import type { Step } from '#core/engines/placement/model/step';
+import type { PdRule } from '#core/engines/placement/model/rule';
+import type { OperatorStep } from '#core/engines/placement/model/step';
 import { blankStore, type Store } from '#core/engines/placement/model/store';
 import type { BuildResult } from '#core/engines/placement/operator/build-result';
 import { ruleList, ruleView } from '#core/engines/placement/rules/rule-list';
@@ -32,7 +32,7 @@ export function store(text: string, more: Partial<Store> = {}): Store {
   };
 }
 
-export const voterRule: Rule = {
+export const voterRule: PdRule = {
   groupId: 'pd',
   id: 'default',
   index: 0,
@@ -52,7 +52,7 @@ export function view(
   {
     rules = [voterRule],
     ...parts
-  }: Omit<Partial<ClusterViewParts>, 'rules'> & { readonly rules?: readonly Rule[] } = {},
+  }: Omit<Partial<ClusterViewParts>, 'rules'> & { readonly rules?: readonly PdRule[] } = {},
 ): ClusterView {
   const list = ruleList(rules, new Map());
   return clusterView({ stores, ...(list.ok ? { rules: ruleView(list.value) } : {}), ...parts });
@@ -109,11 +109,11 @@ export function told(result: BuildResult): string {
   return storeId === undefined ? `!${code}` : `!${code} ${storeId}`;
 }
 
-export function steps(list: readonly Step[]): string {
+export function steps(list: readonly OperatorStep[]): string {
   return list.map(stepText).join(', ');
 }
 
-function stepText(step: Step): string {
+function stepText(step: OperatorStep): string {
   const all = (sign: string, stores: readonly number[]) => stores.map((id) => ` ${sign}${id}`).join('');
   switch (step.type) {
     case 'TransferLeader':

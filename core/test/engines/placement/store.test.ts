@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { matchesConstraints } from '#core/engines/placement/label-constraint';
 import type { ConstraintOperator } from '#core/engines/placement/model/rule';
-import type { NodeState } from '#core/engines/placement/model/store';
+import type { StoreLifeStage } from '#core/engines/placement/model/store';
 import { newestProfile, profileOf } from '#core/engines/placement/profile';
 import { engineOf, labelValue } from '#core/engines/placement/store/label';
 import { removalRefusalOf } from '#core/engines/placement/store/life-cycle';
@@ -38,7 +38,7 @@ describe('low space', () => {
 
 describe('a store', () => {
   it('is up while it is preparing or serving', () => {
-    const states: readonly NodeState[] = ['Preparing', 'Serving', 'Removing', 'Removed'];
+    const states: readonly StoreLifeStage[] = ['Preparing', 'Serving', 'Removing', 'Removed'];
     const up = states.filter((nodeState) => isUp(store(1, '', { nodeState })));
     assert.deepEqual(up, ['Preparing', 'Serving']);
   });

@@ -8,19 +8,19 @@ import {
   requestSnapshot,
   transferLeader,
 } from '#core/engines/raft/commands';
-import { confChangeEntry, type Entry, emptyEntry } from '#core/engines/raft/log/entry';
+import { confChangeEntry, emptyEntry, type LogEntry } from '#core/engines/raft/log/entry';
 import { ChangeType, Transition } from '#core/engines/raft/membership/conf-change';
 import { configurationOf } from '#core/engines/raft/membership/configuration';
 import {
   appendThread,
   campaignTransfer,
-  type Message,
   MessageType,
   newMessage,
+  type RaftMessage,
 } from '#core/engines/raft/message';
 import type { RaftNode } from '#core/engines/raft/node';
 import { advance, takeReady } from '#core/engines/raft/ready';
-import { etcdSettings, type Settings, tikvSettings } from '#core/engines/raft/settings';
+import { etcdSettings, type RaftSettings, tikvSettings } from '#core/engines/raft/settings';
 import { step } from '#core/engines/raft/step';
 import { StepResult } from '#core/engines/raft/step-result';
 import { campaign, tick } from '#core/engines/raft/tick';
@@ -31,7 +31,7 @@ const small = fc.nat(6);
 const types = Object.values(MessageType).filter((type): type is MessageType => typeof type === 'number');
 const entries = fc.array(
   fc.record({ term: small, index: fc.nat(8), change: fc.boolean() }).map(
-    ({ term, index, change }): Entry => ({
+    ({ term, index, change }): LogEntry => ({
       ...(change
         ? confChangeEntry({ transition: Transition.Auto, changes: [{ type: ChangeType.AddVoter, id: 4 }] })
         : emptyEntry),
@@ -55,7 +55,7 @@ const snapshots = fc.record({
 });
 
 /** Anything that could come out of a network, and more. */
-const messages: fc.Arbitrary<Message> = fc
+const messages: fc.Arbitrary<RaftMessage> = fc
   .record({
     type: fc.constantFrom(...types),
     to: fc.constantFrom(0, 1, 2, 3, 9),
@@ -76,7 +76,7 @@ const messages: fc.Arbitrary<Message> = fc
   .map((fields) => ({ ...newMessage(fields.type, 1), ...fields }));
 
 type Act =
-  | { readonly do: 'message'; readonly message: Message }
+  | { readonly do: 'message'; readonly message: RaftMessage }
   | { readonly do: 'consistent'; readonly index: number; readonly count: number; readonly type: MessageType }
   | {
       readonly do:
@@ -125,7 +125,7 @@ const acts: fc.Arbitrary<Act> = fc.oneof(
 );
 
 /** A message that fits the node's term, so that it gets as far as it can. */
-function consistent(node: RaftNode, { index, count, type }: Extract<Act, { do: 'consistent' }>): Message {
+function consistent(node: RaftNode, { index, count, type }: Extract<Act, { do: 'consistent' }>): RaftMessage {
   const { term, log } = node;
   const at = Math.max(0, log.lastIndex - index);
   const list = Array.from({ length: count }, (_, place) => ({ ...emptyEntry, term, index: at + 1 + place }));
@@ -184,7 +184,7 @@ function check({ id, log, outbox }: RaftNode): void {
 }
 
 describe('a node that receives arbitrary messages', () => {
-  const profiles: readonly (readonly [string, Partial<Settings>])[] = [
+  const profiles: readonly (readonly [string, Partial<RaftSettings>])[] = [
     ['etcd', etcdSettings],
     ['etcd with pre-vote, quorum check and lease', { preVote: true, checkQuorum: true, leaseReads: true }],
     ['etcd with asynchronous storage', { ...etcdSettings, asyncStorageWrites: true }],
@@ -217,7 +217,7 @@ describe('a node that receives arbitrary messages', () => {
 });
 
 describe('a message that is refused', () => {
-  const rows: readonly (readonly [string, Partial<Message>, StepResult])[] = [
+  const rows: readonly (readonly [string, Partial<RaftMessage>, StepResult])[] = [
     ['to somebody else', { type: MessageType.Heartbeat, to: 2, from: 2, term: 1 }, StepResult.Malformed],
     ['with a negative term', { type: MessageType.Heartbeat, from: 2, term: -1 }, StepResult.Malformed],
     ['with half an index', { type: MessageType.App, from: 2, term: 1, index: 0.5 }, StepResult.Malformed],

@@ -1,16 +1,16 @@
 import { proposeEntries } from '#core/engines/raft/commands';
 import { createNode } from '#core/engines/raft/create';
-import { type Entry, normalEntry } from '#core/engines/raft/log/entry';
+import { type LogEntry, normalEntry } from '#core/engines/raft/log/entry';
 import { MemoryStorage } from '#core/engines/raft/log/memory-storage';
-import type { Snapshot } from '#core/engines/raft/log/snapshot';
+import type { RaftSnapshot } from '#core/engines/raft/log/snapshot';
 import { type Configuration, configurationOf } from '#core/engines/raft/membership/configuration';
-import { isLocalThread, type Message, MessageType } from '#core/engines/raft/message';
+import { isLocalThread, MessageType, type RaftMessage } from '#core/engines/raft/message';
 import type { RaftNode } from '#core/engines/raft/node';
 import type { ReadState } from '#core/engines/raft/reads';
 import { advance, hasReady, takeReady } from '#core/engines/raft/ready';
 import { applyConfChange } from '#core/engines/raft/reconfigure';
-import { Role } from '#core/engines/raft/role';
-import { etcdSettings, type Settings } from '#core/engines/raft/settings';
+import { RaftRole } from '#core/engines/raft/role';
+import { etcdSettings, type RaftSettings } from '#core/engines/raft/settings';
 import { step } from '#core/engines/raft/step';
 import type { StepResult } from '#core/engines/raft/step-result';
 import { campaign, tick } from '#core/engines/raft/tick';
@@ -31,17 +31,17 @@ export class TestGroup {
   /** Types that the network swallows. */
   readonly lost = new Set<MessageType>();
   /** Everything that was delivered, oldest first. */
-  readonly delivered: Message[] = [];
+  readonly delivered: RaftMessage[] = [];
 
   constructor(
     readonly configuration: Configuration,
-    settings: Partial<Settings> = {},
+    settings: Partial<RaftSettings> = {},
     readonly ids: readonly number[] = configuration.members,
   ) {
     for (const id of ids) this.start(id, { ...etcdSettings, random: (bound) => bound - 1, ...settings });
   }
 
-  private start(id: number, settings: Settings): void {
+  private start(id: number, settings: RaftSettings): void {
     const storage = new MemoryStorage(this.configuration);
     const node = createNode({ id, settings, storage });
     this.members.set(id, { node, storage, commands: [], reads: [] });
@@ -105,7 +105,7 @@ export class TestGroup {
     advance(node);
   }
 
-  private apply({ node, commands }: Member, entries: readonly Entry[]): void {
+  private apply({ node, commands }: Member, entries: readonly LogEntry[]): void {
     for (const { data, change } of entries) {
       if (change !== null) applyConfChange(node, change);
       else if (data !== null) commands.push(String(data));
@@ -113,7 +113,7 @@ export class TestGroup {
   }
 
   /** Storage threads do their work at once. */
-  private deliver(member: Member, message: Message): void {
+  private deliver(member: Member, message: RaftMessage): void {
     if (isLocalThread(message.to)) {
       this.work(member, message);
       return;
@@ -126,7 +126,7 @@ export class TestGroup {
     step(receiver.node, message);
   }
 
-  private work(member: Member, message: Message): void {
+  private work(member: Member, message: RaftMessage): void {
     const { type, entries, responses, snapshot, term, vote, commit } = message;
     if (type === MessageType.StorageApply) {
       this.apply(member, entries);
@@ -153,16 +153,16 @@ export class TestGroup {
   /** Role, term, leader, last and committed index: the state at a glance. */
   state(id: number): string {
     const { role, term, lead, log } = this.node(id);
-    return `${Role[role]} term ${term} lead ${lead} last ${log.lastIndex} committed ${log.committed}`;
+    return `${RaftRole[role]} term ${term} lead ${lead} last ${log.lastIndex} committed ${log.committed}`;
   }
 }
 
-function install(member: Member, snapshot: Snapshot): void {
+function install(member: Member, snapshot: RaftSnapshot): void {
   member.storage.applySnapshot(snapshot);
   member.commands = [...(snapshot.data as string[])];
 }
 
 /** Voters 1 to n. */
-export function groupOf(voters: number, settings: Partial<Settings> = {}): TestGroup {
+export function groupOf(voters: number, settings: Partial<RaftSettings> = {}): TestGroup {
   return new TestGroup(configurationOf(Array.from({ length: voters }, (_, at) => at + 1)), settings);
 }

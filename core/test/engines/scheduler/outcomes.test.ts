@@ -2,8 +2,13 @@ import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { boundsOf } from '#core/engines/scheduler/bounds';
 import { nodeFilter } from '#core/engines/scheduler/filters';
-import { hostnameKey, type KubernetesNode, type NodeGroup, type Pod } from '#core/engines/scheduler/model';
-import type { Workload } from '#core/engines/scheduler/outcome';
+import {
+  hostnameKey,
+  type KubernetesNode,
+  type KubernetesNodeGroup,
+  type Pod,
+} from '#core/engines/scheduler/model';
+import type { PodBatch } from '#core/engines/scheduler/outcome';
 import { groupNodes, outcomesOf } from '#core/engines/scheduler/outcomes';
 import { runs } from '../../../../tools/mocha/runs';
 
@@ -28,7 +33,7 @@ const term = (topologyKey: string, app = 'kv', maxSkew = 1) => ({
   namespaces: undefined,
 });
 
-function workload(count: number, own: Partial<Pod>, app = 'kv'): Workload {
+function workload(count: number, own: Partial<Pod>, app = 'kv'): PodBatch {
   const free = { allowedNodes: [[]], tolerations: [], affinity: [], antiAffinity: [], spread: [] };
   return {
     count,
@@ -37,7 +42,7 @@ function workload(count: number, own: Partial<Pod>, app = 'kv'): Workload {
   };
 }
 
-const solve = (nodes: readonly KubernetesNode[], workloads: readonly Workload[]) =>
+const solve = (nodes: readonly KubernetesNode[], workloads: readonly PodBatch[]) =>
   outcomesOf({ workloads, zoneOf, groups: groupNodes(nodes, { workloads, zoneOf }) });
 
 describe('the outcome of scheduling Pods', () => {
@@ -157,8 +162,11 @@ describe('the outcome of scheduling Pods', () => {
   });
 });
 
-function allPlacements(nodes: readonly KubernetesNode[], workloads: readonly Workload[]): NodeGroup[][] {
-  let placements: NodeGroup[][] = [nodes.map((node) => ({ node, count: 1, pods: [] }))];
+function allPlacements(
+  nodes: readonly KubernetesNode[],
+  workloads: readonly PodBatch[],
+): KubernetesNodeGroup[][] {
+  let placements: KubernetesNodeGroup[][] = [nodes.map((node) => ({ node, count: 1, pods: [] }))];
   for (const pod of workloads.flatMap((one) => Array<Pod>(one.count).fill(one.pod))) {
     const next = placements.flatMap((groups) => {
       const refusalOf = nodeFilter(pod, groups);

@@ -5,7 +5,7 @@ import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';
 import { arrangementsOf, minMachineCount } from '#core/generate/design/arrangements';
 import { closeReadsOffer } from '#core/generate/design/bill/close-reads';
-import { type Candidate, candidateOf } from '#core/generate/design/candidate';
+import { candidateOf, type DesignCandidate } from '#core/generate/design/candidate';
 import { describeCandidate } from '#core/generate/design/files';
 import { designNewCluster } from '#core/generate/design/new-cluster';
 import { readWish, type Wish } from '#core/generate/design/wish';
@@ -27,7 +27,7 @@ function wishOf(text: string): Wish {
 }
 
 /** The fewest machines in three zones. */
-function smallest(): Candidate {
+function smallest(): DesignCandidate {
   const wish = wishOf(plan('data: 1 GB'));
   const [arrangement] = arrangementsOf(wish, [3]);
   assert.ok(arrangement);

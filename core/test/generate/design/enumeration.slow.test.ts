@@ -2,21 +2,21 @@ import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { toEnd } from '#core/base/steps';
 import { arrangementsOf, minMachineCount, rolesOf } from '#core/generate/design/arrangements';
-import { type Candidate, type Choice, candidateOf } from '#core/generate/design/candidate';
-import { costOf, mayRun, type Role } from '#core/generate/design/catalogue';
+import { candidateOf, type DesignCandidate, type MachineChoice } from '#core/generate/design/candidate';
+import { costOf, type DesignRole, mayRun } from '#core/generate/design/catalogue';
 import { describeCandidate } from '#core/generate/design/files';
-import { Proposer } from '#core/generate/design/proposer';
+import { DesignProposer } from '#core/generate/design/proposer';
 import { readWish, type Wish } from '#core/generate/design/wish';
 import { placedFleetOf } from '#core/model/capacity/assumed-domains';
 import { judgeCapacity } from '#core/model/capacity/judge';
 import { runs } from '../../../../tools/mocha/runs';
 
-const most: Partial<Record<Role, number>> = { tikv: 18, tidb: 6, pd: 3, tiflash: 6 };
+const most: Partial<Record<DesignRole, number>> = { tikv: 18, tidb: 6, pd: 3, tiflash: 6 };
 
 /** Every machine with every count for every role, the cheapest first. It uses neither the search of `size` nor a bound. */
 function cheapestByEnumeration(wish: Wish): number | undefined {
   const all = arrangementsOf(wish, [3]).flatMap((arrangement) => {
-    const choices = (role: Role) =>
+    const choices = (role: DesignRole) =>
       wish.machines
         .filter((machine) => mayRun(machine, role))
         .filter((machine) => role !== 'tidb' || !arrangement.isPdShared || mayRun(machine, 'pd'))
@@ -26,12 +26,12 @@ function cheapestByEnumeration(wish: Wish): number | undefined {
         .filter(({ count }) => count >= minMachineCount(arrangement, role))
         // Each of three zones holds a whole copy.
         .filter(({ count }) => role !== 'tikv' || arrangement.domains.length !== 3 || count % 3 === 0);
-    let picks: Partial<Record<Role, Choice>>[] = [{}];
+    let picks: Partial<Record<DesignRole, MachineChoice>>[] = [{}];
     for (const role of rolesOf(arrangement))
       picks = picks.flatMap((pick) => choices(role).map((choice) => ({ ...pick, [role]: choice })));
     return picks.flatMap((pick) => candidateOf(arrangement, (role) => pick[role]) ?? []);
   });
-  const total = ({ nodes }: Candidate, each: (machine: Wish['machines'][number]) => number) =>
+  const total = ({ nodes }: DesignCandidate, each: (machine: Wish['machines'][number]) => number) =>
     Object.values(nodes).reduce((sum, { count, machine }) => sum + count * each(machine), 0);
   // Stores have machines of their own, so those that fall short once do so beside any other nodes.
   const shortStores = new Set<string>();
@@ -62,7 +62,7 @@ function wishOf(text: string): Wish {
 
 function cheapestBySearch(wish: Wish): number | undefined {
   const costs = arrangementsOf(wish, [3])
-    .map((arrangement) => toEnd(new Proposer(wish, arrangement).propose()))
+    .map((arrangement) => toEnd(new DesignProposer(wish, arrangement).propose()))
     .flatMap((one) => ('cost' in one ? one.cost : []));
   return costs.length === 0 ? undefined : Math.min(...costs);
 }

@@ -1,17 +1,22 @@
 import { strict as assert } from 'node:assert';
 import { arrangementsOf, rolesOf } from '#core/generate/design/arrangements';
-import type { Hardware } from '#core/generate/design/catalogue';
+import type { CatalogueHardware } from '#core/generate/design/catalogue';
 import { seedCluster } from '#core/generate/design/seed-cluster';
-import { type DesignOptions, readWish } from '#core/generate/design/wish';
+import { type DesignRequest, readWish } from '#core/generate/design/wish';
 import type { Description } from '#core/model/description/describe';
 
 const gib = 2 ** 30;
-const small: Hardware = { cpuCores: 8, memoryBytes: 32 * gib, diskBytes: 1e12, diskIops: 3000 };
-const large: Hardware = { cpuCores: 48, memoryBytes: 256 * gib, diskBytes: 12e12, diskBytesPerSecond: 5e8 };
+const small: CatalogueHardware = { cpuCores: 8, memoryBytes: 32 * gib, diskBytes: 1e12, diskIops: 3000 };
+const large: CatalogueHardware = {
+  cpuCores: 48,
+  memoryBytes: 256 * gib,
+  diskBytes: 12e12,
+  diskBytesPerSecond: 5e8,
+};
 
 const workload = 'workload: { data: 4 TB, qps: 30000 }';
 const columns = 'workload: { qps: 30000, tables: [{ name: t, rows: 4000000000, row: 1 kB, tiflash: 2 }] }';
-const plans: readonly [name: string, plan: string, options?: Partial<DesignOptions>][] = [
+const plans: readonly [name: string, plan: string, options?: Partial<DesignRequest>][] = [
   ['three zones', `${workload}\nobjectives: { survive: zone }`],
   ['shared machines', `${workload}\nsharing: [pd, tikv]`],
   ['TiFlash on disks and on S3', `${columns}\ncatalogue: aws`],
@@ -50,7 +55,8 @@ describe('a seed whose hardware is replaced', () => {
             [large, small],
           ] as const) {
             const wish = newWish();
-            const withoutProxyDisk = (one: Hardware) => (role === 'tiproxy' ? { ...one, diskBytes: 0 } : one);
+            const withoutProxyDisk = (one: CatalogueHardware) =>
+              role === 'tiproxy' ? { ...one, diskBytes: 0 } : one;
             seedCluster(wish, arrangement, role, withoutProxyDisk(first));
             const [replaced, written] = [wish, newWish()].map((one) =>
               figuresOf(seedCluster(one, arrangement, role, withoutProxyDisk(second)), role),

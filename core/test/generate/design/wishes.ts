@@ -5,12 +5,12 @@ import { cached } from '#core/base/collections/maps';
 import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';
 import { designing } from '#core/generate/design/design';
-import type { DesignOptions } from '#core/generate/design/wish';
+import type { DesignRequest } from '#core/generate/design/wish';
 import type { DesignResult } from '#core/model/results/design-result';
 import { composeScreen } from '#core/present/screen';
 import { designSummary } from '#core/present/summaries/design';
 
-export type Options = Omit<DesignOptions, 'language'>;
+export type Options = Omit<DesignRequest, 'language'>;
 
 export const catalogue = `catalogue:
   - { name: tiny, cpu: 8, memory: 16 GiB, disk: 100 GB, price: 200 USD/month, for: [pd] }

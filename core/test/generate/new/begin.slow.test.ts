@@ -3,13 +3,14 @@ import fc from 'fast-check';
 import { render } from '#core/base/messages/message';
 import { analyse } from '#core/check/analyse';
 import { survive } from '#core/commands/survive';
-import type { Answers } from '#core/generate/new/answers';
+import type { StarterAnswers } from '#core/generate/new/answers';
 import { type Beginning, beginCluster } from '#core/generate/new/begin';
 import type { Question } from '#core/generate/new/question';
 import { runs } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/command';
 
-const begin = (answers: Answers, more = {}): Beginning => beginCluster(answers, { language: 'en', ...more });
+const begin = (answers: StarterAnswers, more = {}): Beginning =>
+  beginCluster(answers, { language: 'en', ...more });
 
 function questionOf(beginning: Beginning): Question {
   assert.ok('question' in beginning, 'a question is expected');
@@ -17,7 +18,7 @@ function questionOf(beginning: Beginning): Question {
 }
 
 /** Why the files of a cluster are not what was asked for; nothing where all is well. */
-function fault(answers: Answers): string | undefined {
+function fault(answers: StarterAnswers): string | undefined {
   const made = begin(answers);
   if ('question' in made) return made.question.problem ?? `asks for ${made.question.id}`;
   const files = made.files.map(({ name, text }) => ({ path: name, text }));
@@ -48,7 +49,7 @@ describe('a new cluster', () => {
           for (const survival of possible) {
             const data = machines < 3 ? '100 GB' : amounts[machines % amounts.length];
             const answers = { platform, machines: `${machines}`, zones: `${zones}`, survive: survival, data };
-            assert.equal(fault(answers as Answers), undefined, JSON.stringify(answers));
+            assert.equal(fault(answers as StarterAnswers), undefined, JSON.stringify(answers));
           }
         }
       });
@@ -128,7 +129,7 @@ describe('a new cluster', () => {
   });
 
   const three = { platform: 'tiup', machines: '3', zones: '3', survive: 'zone', data: '100 GB' };
-  const refused: readonly (readonly [Answers, keyof Answers, RegExp])[] = [
+  const refused: readonly (readonly [StarterAnswers, keyof StarterAnswers, RegExp])[] = [
     [{ ...three, platform: 'docker' }, 'platform', /tiup or kubernetes/],
     [{ ...three, machines: '0' }, 'machines', /not a number from 1/],
     [{ ...three, machines: '2.5' }, 'machines', /./],

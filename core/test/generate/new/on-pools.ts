@@ -1,7 +1,7 @@
 /** Asks the scheduler's engine about written files on the pools that come with them. */
 
 import { strict as assert } from 'node:assert';
-import type { Outcome } from '#core/engines/scheduler/outcome';
+import type { SchedulingOutcome } from '#core/engines/scheduler/outcome';
 import { describeWritten } from '#core/generate/new/cluster-files';
 import { starterPools, starterTopology } from '#core/generate/new/files';
 import { onPools } from '#core/generate/new/node-pools';
@@ -35,7 +35,8 @@ export function assertStarts(files: readonly InputFile[], pools: readonly NodePo
   });
   for (const set of kubernetes.podSets) {
     assert.equal(discoveryRefusalOf({ ...kubernetes, nodes }, set), undefined);
-    const { pending, mostOnNode, isComplete }: Partial<Outcome> = podOutcomeOf(kubernetes, set) ?? {};
+    const { pending, mostOnNode, isComplete }: Partial<SchedulingOutcome> =
+      podOutcomeOf(kubernetes, set) ?? {};
     assert.deepEqual([set.name, pending?.most, mostOnNode, isComplete], [set.name, 0, 1, true]);
   }
 }

@@ -7,17 +7,17 @@ import { measureData } from '#core/input/import/prometheus/data';
 import { measureLoad, readShare } from '#core/input/import/prometheus/load';
 import { type Machines, measureMachines } from '#core/input/import/prometheus/machines';
 import {
+  type MetricSeries,
   type Query,
   type QuerySteps,
   readReply,
-  type Series,
   type TimeSample,
 } from '#core/input/import/prometheus/query';
 import { Survey } from '#core/input/import/prometheus/survey';
 
 function surveyWith<Result>(
   work: (survey: Survey) => QuerySteps<Result>,
-  answer: (query: Query) => Series[],
+  answer: (query: Query) => MetricSeries[],
   days = 30,
 ) {
   const survey = new Survey({}, 0, days * daySeconds);
@@ -34,7 +34,11 @@ function surveyWith<Result>(
 }
 
 /** Returns a series with a sample for each time that the query asks for. */
-function seriesOf({ time = 0, range }: Query, valueAt: (hour: number) => number, instance?: string): Series {
+function seriesOf(
+  { time = 0, range }: Query,
+  valueAt: (hour: number) => number,
+  instance?: string,
+): MetricSeries {
   const { start, end, step } = range ?? { start: time, end: time, step: 1 };
   const times = Array.from({ length: (end - start) / step + 1 }, (_, at) => start + at * step);
   return { labels: { instance }, samples: times.map((at): TimeSample => [at, valueAt(at / 3600)]) };
@@ -49,7 +53,7 @@ function loadOf(qps: (hour: number) => number, used: (hour: number) => readonly 
     tidbInstances: [],
     down: new Set(),
   };
-  const answer = (asked: Query): Series[] => {
+  const answer = (asked: Query): MetricSeries[] => {
     const isCpu = asked.query.includes('process_cpu');
     if (asked.range) return [seriesOf(asked, isCpu ? (hour) => sum(used(hour)) : qps)];
     return isCpu
@@ -162,7 +166,7 @@ describe('measuring with Prometheus', () => {
     ['db', undefined],
   ] as const) {
     it(`takes ${chosen ?? 'none'} of TiDB Operator’s clusters for ${wanted}`, () => {
-      const all = ['eu-db', 'us-db', 'us-logs'].map((name): Series => {
+      const all = ['eu-db', 'us-db', 'us-logs'].map((name): MetricSeries => {
         const [kubernetes_namespace, cluster] = name.split('-');
         return { labels: { tidb_cluster: name, kubernetes_namespace, cluster }, samples: [[0, 1]] };
       });

@@ -8,7 +8,7 @@ import { operatorClass } from '#core/input/schemas/changes/operator-fields';
 import { classOfChange, settingClass, settingRows } from '#core/input/schemas/changes/settings';
 import { fieldClass } from '#core/input/schemas/changes/tiup-fields';
 import { configComponents, configKeys } from '#core/input/schemas/config/catalogue';
-import { type Schema, schemaOf, schemaRow } from '#core/input/schemas/operator/schema';
+import { type OpenApiSchema, schemaOf, schemaRow } from '#core/input/schemas/operator/schema';
 import {
   componentSources,
   componentVersions,
@@ -60,12 +60,13 @@ describe('the classes of change', () => {
   });
 
   it('every field of TiDB Operator’s clusters and groups has a class', () => {
-    const below = (schema: Schema | undefined, ...path: string[]) =>
+    const below = (schema: OpenApiSchema | undefined, ...path: string[]) =>
       path.reduce(
         (at, key) => (at?.fields?.[key] === undefined ? undefined : schemaRow(at.fields[key])),
         schema,
       );
-    const names = (schema: Schema | undefined) => Object.keys(schema?.fields ?? assert.fail('no schema'));
+    const names = (schema: OpenApiSchema | undefined) =>
+      Object.keys(schema?.fields ?? assert.fail('no schema'));
     const components = ['pd', 'tikv', 'tidb', 'tiflash', 'ticdc', 'tiproxy', 'pump'];
     const v1 = below(schemaOf('pingcap.com/v1alpha1', 'TidbCluster'), 'spec');
     const v2 = (kind: string) => below(schemaOf('core.pingcap.com/v1alpha1', kind), 'spec');

@@ -5,12 +5,12 @@ import { operatorClass } from '#core/input/schemas/changes/operator-fields';
 import { settingClass } from '#core/input/schemas/changes/settings';
 import { fieldClass } from '#core/input/schemas/changes/tiup-fields';
 import { configComponents, configKeys } from '#core/input/schemas/config/catalogue';
-import { type Schema, schemaOf, schemaRow } from '#core/input/schemas/operator/schema';
+import { type OpenApiSchema, schemaOf, schemaRow } from '#core/input/schemas/operator/schema';
 import { global, monitored } from '#core/input/schemas/tiup/map-sections';
 import { serverSections } from '#core/input/schemas/tiup/topology';
 
 /** Returns the paths of a schema's fields, down to the given depth. */
-function pathsOf(schema: Schema | undefined, depth: number): string[] {
+function pathsOf(schema: OpenApiSchema | undefined, depth: number): string[] {
   return Object.entries(depth === 0 ? {} : (schema?.fields ?? {})).flatMap(([name, row]) => [
     name,
     ...pathsOf(schemaRow(row), depth - 1).map((path) => `${name}.${path}`),

@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert';
 import type { Healing } from '#core/model/results/results';
 import type { Service } from '#core/model/results/service';
-import { type Recovery, recoveryOf } from '#core/model/results/state';
+import { type CopyRecovery, recoveryOf } from '#core/model/results/state';
 
 describe('what becomes of the missing copies', () => {
-  const rows: readonly (readonly [Healing['outcome'], Service['pd'], Recovery])[] = [
+  const rows: readonly (readonly [Healing['outcome'], Service['pd'], CopyRecovery])[] = [
     ['not-needed', 'quorum', 'not-needed'],
     ['full', 'quorum', 'back'],
     ['isolation-lowered', 'quorum', 'back'],

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert';
-import { Curve } from '#core/simulator/simulation/curve';
+import { CurveRecorder } from '#core/simulator/simulation/curve';
 
 describe('the curve of a simulation', () => {
   it('ends with the final state, also if the last copy arrives later than it was sent', () => {
-    const curve = new Curve<{ underReplicated: number }>();
+    const curve = new CurveRecorder<{ underReplicated: number }>();
     const at = (underReplicated: number) => () => ({ underReplicated, usedBytes: [] });
     curve.offer(5000, at(3));
     curve.offer(9000, at(2));
@@ -17,7 +17,7 @@ describe('the curve of a simulation', () => {
   });
 
   it('applies a late correction to all later samples, and ends with the final state even if that time is pinned', () => {
-    const curve = new Curve<{ copies: number }>();
+    const curve = new CurveRecorder<{ copies: number }>();
     curve.offer(1000, () => ({ copies: 1 }));
     curve.offer(5000, () => ({ copies: 2 }));
     curve.pin({ tMs: 6000, copies: 2 });

@@ -3,7 +3,7 @@ import { toEnd } from '#core/base/steps';
 import { layingOut } from '#core/simulator/pd/layout/regions';
 import { World } from '#core/simulator/pd/world';
 import { Costs } from '#core/simulator/writes/costs';
-import { Pieces, type Range } from '#core/simulator/writes/pieces';
+import { type KeyRangeState, Pieces } from '#core/simulator/writes/pieces';
 import { loadStreams } from '#core/simulator/writes/streams';
 import { zoned } from '../../cluster-of';
 import { describedWithPlan } from '../../described';
@@ -20,7 +20,7 @@ describe('a load of 1200 B/s', () => {
   const rows: readonly (readonly [
     what: string,
     table: string | undefined,
-    ranges: Partial<Range>[],
+    ranges: Partial<KeyRangeState>[],
     rates: number[],
     microsecondsPerByte: number[],
   ])[] = [

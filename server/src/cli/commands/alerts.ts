@@ -3,7 +3,7 @@ import { printRuleFile } from '#core/commands';
 import { alerts as alertRules } from '#core/index';
 import { toJson } from '#core/model';
 import { readClusterVersionFlag } from '../cluster-version';
-import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
+import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readForAnswer } from '../files/input';
 import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
@@ -13,7 +13,7 @@ import { readTodayFlag, todayFlag } from '../time-flag';
 import { setFlag } from '../workload-flags';
 
 /** `regionwise alerts` prints a rule file for Prometheus. */
-export const alerts: Command = {
+export const alerts: CliCommand = {
   name: 'alerts',
   operands: 'PATH…',
   about: tr('print Prometheus alerts with the cluster’s own limits'),
@@ -51,7 +51,7 @@ export const alerts: Command = {
   run,
 };
 
-async function run(call: Call): Promise<ExitCode | Refusal> {
+async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   const { flags, language, terminal } = call;
   const versionOption = readClusterVersionFlag(flags);
   if (isRefusal(versionOption)) return versionOption;

@@ -4,13 +4,13 @@ import { change as planChange } from '#core/index';
 import { toJson } from '#core/model';
 import { changeDocument, changeSummary } from '#core/present';
 import { readClusterVersionFlag } from '../cluster-version';
-import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
+import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readVersions, splitOperands } from '../files/versions';
 import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
 import { changeText } from '../output/change-text';
 import { printWarnings } from '../output/warnings';
-import { Progress } from '../progress';
+import { ProgressLine } from '../progress';
 import { readTodayFlag, todayFlag } from '../time-flag';
 import { setFlag } from '../workload-flags';
 
@@ -19,7 +19,7 @@ const needsTwoOperands = tr(
 );
 
 /** `regionwise change` prints the steps from one state of a cluster to another. It does not run the steps. */
-export const change: Command = {
+export const change: CliCommand = {
   name: 'change',
   operands: 'OLD NEW',
   about: tr('plan the steps from one topology to another, with commands and times'),
@@ -58,7 +58,7 @@ export const change: Command = {
   run,
 };
 
-async function run(call: Call): Promise<ExitCode | Refusal> {
+async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   const { paths, lists } = await splitOperands(call);
   const { flags, language, terminal } = call;
   const [from, to] = paths;
@@ -72,7 +72,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const [todayFiles = [], wantedFiles = []] = versions;
   if (isRefusal(todayFiles)) return todayFiles;
   if (isRefusal(wantedFiles)) return wantedFiles;
-  const progress = new Progress('change', terminal);
+  const progress = new ProgressLine('change', terminal);
   const answer = planChange(todayFiles, wantedFiles, {
     language,
     cluster: flags.text('cluster'),

@@ -6,7 +6,7 @@ import { type CheckResult, toJson } from '#core/model';
 import { type Baseline, baselineOf, readBaseline, withoutBaselineFindings } from '#core/present';
 import { decode } from '../../files/decode';
 import { errorCodeOrMessage } from '../../files/read-text';
-import { type Call, type Refusal, refuse } from '../command';
+import { type Call, refuse, type UsageRefusal } from '../command';
 import { readAtMost } from '../files/bounded';
 import { absolutePath } from '../files/location';
 import type { InputSet } from '../files/read';
@@ -18,7 +18,7 @@ const baselineWithSet = tr(
 );
 
 /** Returns a refusal if `--write-baseline` is given without `--baseline`, or with `--set`. */
-export function refuseMisusedBaselineFlags({ flags }: Call): Refusal | undefined {
+export function refuseMisusedBaselineFlags({ flags }: Call): UsageRefusal | undefined {
   if (flags.has('write-baseline') && flags.has('set')) return refuse(message(baselineWithSet));
   const lacksBaselineFlag = flags.has('write-baseline') && !flags.has('baseline');
   return lacksBaselineFlag ? refuse(message(cliMessages.writeBaselineAlone)) : undefined;
@@ -28,7 +28,7 @@ export function refuseMisusedBaselineFlags({ flags }: Call): Refusal | undefined
 const maxBaselineBytes = 256 * 2 ** 20;
 
 /** Reads the file of `--baseline`. Returns undefined without that flag, or with `--write-baseline`. */
-export async function openBaseline({ flags, terminal }: Call): Promise<Baseline | Refusal | undefined> {
+export async function openBaseline({ flags, terminal }: Call): Promise<Baseline | UsageRefusal | undefined> {
   const path = flags.text('baseline');
   if (path === undefined || flags.has('write-baseline')) return undefined;
   try {
@@ -73,7 +73,7 @@ export async function writeBaseline(
   result: CheckResult,
   input: InputSet,
   { flags, terminal }: Call,
-): Promise<Message | Refusal> {
+): Promise<Message | UsageRefusal> {
   const path = flags.text('baseline') ?? '';
   const folder = dirname(absolutePath(terminal.cwd, path));
   const baseline = baselineOf(result, pathsRelativeTo(folder, input, terminal.cwd));

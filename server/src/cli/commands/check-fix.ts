@@ -3,7 +3,7 @@
 import { groupBy, type Message, message, tr } from '#core/base';
 import { type AnalysisOptions, type FixedFiles, fixAll } from '#core/check';
 import type { FixedResult } from '#core/model';
-import { type Call, type Refusal, refuse } from '../command';
+import { type Call, refuse, type UsageRefusal } from '../command';
 import { realPath } from '../files/location';
 import type { InputSet } from '../files/read';
 import { type Replacement, replaceFile } from '../files/replace';
@@ -26,7 +26,7 @@ export interface FixOutcome {
 }
 
 /** Returns a refusal if `--dry-run` lacks `--fix`, or if `--fix` gets both standard input and files. */
-export function refuseMisusedFixFlags({ flags, paths }: Call): Refusal | undefined {
+export function refuseMisusedFixFlags({ flags, paths }: Call): UsageRefusal | undefined {
   if (flags.has('dry-run') && !flags.has('fix')) return refuse(message(cliMessages.dryRunAlone));
   const mixesStdinAndFiles = paths.includes('-') && paths.length > 1;
   return flags.has('fix') && mixesStdinAndFiles

@@ -19,7 +19,7 @@ import {
   settingsAmong,
 } from '#core/workspace';
 import { readClusterVersionFlag } from '../cluster-version';
-import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
+import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readWithState } from '../files/input';
 import type { InputSet } from '../files/read';
@@ -52,7 +52,7 @@ import {
 import { applySafeFixes, type FixOutcome, refuseMisusedFixFlags } from './check-fix';
 
 /** `regionwise check` reports the mistakes in topologies, plans and scenarios. */
-export const check: Command = {
+export const check: CliCommand = {
   name: 'check',
   operands: 'PATH…',
   about: tr('find mistakes in topology files and Kubernetes manifests'),
@@ -104,7 +104,7 @@ export const check: Command = {
   run,
 };
 
-async function run(call: Call): Promise<ExitCode | Refusal> {
+async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   const { flags, terminal } = call;
   const versionOption = readClusterVersionFlag(flags);
   if (isRefusal(versionOption)) return versionOption;
@@ -170,7 +170,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   return fails(result) ? exitCode.findings : exitCode.clean;
 }
 
-function refuseMisusedArguments(call: Call): Refusal | undefined {
+function refuseMisusedArguments(call: Call): UsageRefusal | undefined {
   if (call.paths.length === 0) return refuse(message(cliMessages.noPaths, { command: 'check' }));
   if (call.flags.has('stdin-filename') && !call.paths.includes('-')) {
     return refuse(message(cliMessages.stdinFilenameAlone));

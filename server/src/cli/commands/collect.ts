@@ -1,7 +1,7 @@
 import { tr } from '#core/base';
 import { collect as collectFrom, withSetKeys } from '#core/commands';
 import { readClusterVersionFlag } from '../cluster-version';
-import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
+import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readInput } from '../files/read';
 import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag } from '../flags';
@@ -14,7 +14,7 @@ const defaultFolder = 'state';
  * `regionwise collect` prints a script that saves the dumps of a running cluster in a folder, which `--state` can
  * then read. The command never runs the script.
  */
-export const collect: Command = {
+export const collect: CliCommand = {
   name: 'collect',
   operands: '[PATH…]',
   about: tr('print the commands that save the state of a running cluster, for --state'),
@@ -48,7 +48,7 @@ export const collect: Command = {
   run,
 };
 
-async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode | Refusal> {
+async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode | UsageRefusal> {
   const versionOption = readClusterVersionFlag(flags);
   if (isRefusal(versionOption)) return versionOption;
   const today = readTodayFlag({ flags });

@@ -6,7 +6,7 @@ import { asSentence, compareSummary, summaryMarkdown } from '#core/present';
 import { sameFolder } from '#core/workspace';
 import { comparePage } from '../../report/compare/page';
 import { readClusterVersionFlag } from '../cluster-version';
-import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
+import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readVersions, splitOperands } from '../files/versions';
 import { filesIn } from '../files/write-new';
@@ -23,7 +23,7 @@ import {
 import { inputFlagsOf } from '../output/print-answer';
 import { summaryText } from '../output/summary-text';
 import { printWarnings } from '../output/warnings';
-import { Progress } from '../progress';
+import { ProgressLine } from '../progress';
 import { outcomeLine } from '../text/outcome';
 import { screen } from '../text/screen';
 import { fittedTable } from '../text/summary-table';
@@ -45,7 +45,7 @@ const notFaithful = tr(
 const planning = tr('Planning the change…');
 
 /** `regionwise compare` puts today's cluster and other options side by side. */
-export const compare: Command = {
+export const compare: CliCommand = {
   name: 'compare',
   operands: 'TODAY [OTHER…]',
   about: tr('put options side by side: what they survive, how long they last and what they cost'),
@@ -98,7 +98,7 @@ export const compare: Command = {
   run,
 };
 
-async function run(call: Call): Promise<ExitCode | Refusal> {
+async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   const { paths, lists } = await splitOperands(call);
   const { flags, language, terminal, reportSkippedInput } = call;
   if (paths.length === 0) return refuse(message(needsOperand));
@@ -155,7 +155,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
 function progressOf(call: Call): OnStep<CompareResult> {
   const { flags, language, style, terminal } = call;
   const show = (flags.text('format') ?? 'text') === 'text' ? terminal.showMeanwhile : undefined;
-  const progress = new Progress('compare', terminal);
+  const progress = new ProgressLine('compare', terminal);
   let showsTable = false;
   return (_, preview) => {
     if (preview !== undefined && show !== undefined) {
@@ -180,7 +180,7 @@ async function writeOutputs(
   comparison: Comparison,
   day: string,
   call: Call,
-): Promise<{ readonly operand?: string | undefined } | Refusal> {
+): Promise<{ readonly operand?: string | undefined } | UsageRefusal> {
   const { flags, language, terminal } = call;
   const folder = flags.text('output');
   const { today, versions } = comparison;

@@ -9,7 +9,7 @@ import { check, simulate, size, survive } from '#core/index';
 import type { AnswerOutcome, SimulateResult } from '#core/model';
 import { asSentence, hasRegionTable, simulateSummary, sizeSummary } from '#core/present';
 import type { InputFile } from '#core/workspace';
-import { type Call, type Refusal, refuse } from '../command';
+import { type Call, refuse, type UsageRefusal } from '../command';
 import { commandLine } from '../command-line';
 import { findingLines } from '../output/check-text';
 import { changedLines } from '../output/diff';
@@ -48,7 +48,7 @@ interface Step {
 }
 
 /** Runs all steps on the files of one cluster. Refuses if the files have several clusters. */
-export function runTour(originalFiles: readonly InputFile[], call: Call): Tour | Refusal {
+export function runTour(originalFiles: readonly InputFile[], call: Call): Tour | UsageRefusal {
   const { language, style, terminal } = call;
   const options = { language, today: terminal.today() };
   if (analyse(originalFiles, options).clusters.length > 1) return refuse(message(messages.severalClusters));

@@ -6,7 +6,7 @@ import { overviewFor, report } from '#core/commands';
 import { allClustersSummary } from '#core/present';
 import type { InputFile } from '#core/workspace';
 import { version } from '../../version';
-import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
+import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
 import { commandLine } from '../command-line';
 import { type ExitCode, exitCode } from '../exit';
 import { readForAnswer } from '../files/input';
@@ -16,7 +16,7 @@ import { htmlFlag } from '../flags';
 import { cliMessages } from '../messages';
 import { reportTitle, reportWrittenMessage } from '../output/messages';
 import { summaryText } from '../output/summary-text';
-import { Progress } from '../progress';
+import { ProgressLine } from '../progress';
 import { readTodayFlag, todayFlag } from '../time-flag';
 import { runTour } from './demo-tour';
 
@@ -24,7 +24,7 @@ import { runTour } from './demo-tour';
  * `regionwise demo FOLDER --html FILE` prints the table of `overview` for a folder. Findings do not affect the
  * exit code. `npm start` runs this command with `--tour`.
  */
-export const demo: Command = {
+export const demo: CliCommand = {
   name: 'demo',
   operands: 'PATH…',
   about: tr('check every cluster of a folder, say what each survives, and write the report'),
@@ -50,7 +50,7 @@ export const demo: Command = {
   run,
 };
 
-async function run(call: Call): Promise<ExitCode | Refusal> {
+async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   const { paths, flags, language, terminal, style } = call;
   if (paths.length === 0) return refuse(message(cliMessages.noPaths, { command: 'demo' }));
   const today = readTodayFlag(call) ?? terminal.today();
@@ -105,7 +105,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
 /** Files that have only parts of clusters get a sentence that says so. */
 function tableText(files: readonly InputFile[], today: string, call: Call): string {
   const { language, terminal } = call;
-  const progress = new Progress('demo', terminal);
+  const progress = new ProgressLine('demo', terminal);
   const onStep = (done?: number) => progress.report(done);
   const answer = overviewFor(files, { language, today, keepsFigures: true, onStep });
   if (!answer.ok) return `${sanitizeLine(answer.problem)}\n`;

@@ -6,7 +6,7 @@ import { type Design, type DesignResult, recommendedShare } from '#core/model';
 import { designNames, designSummary } from '#core/present';
 import { designPage } from '../../report/design/page';
 import { designRequest } from '../../report/design/request';
-import { type Call, type Command, type Flag, isRefusal, type Refusal, refuse } from '../command';
+import { type Call, type CliCommand, type Flag, isRefusal, refuse, type UsageRefusal } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { absolutePath } from '../files/location';
 import { readInput } from '../files/read';
@@ -16,7 +16,7 @@ import { allFlag, formatFlag, htmlFlag } from '../flags';
 import { cliMessages } from '../messages';
 import { AnswerPrinter } from '../output/print-answer';
 import { printWarnings } from '../output/warnings';
-import { Progress } from '../progress';
+import { ProgressLine } from '../progress';
 import { horizonFlag, readHorizonFlag, readTodayFlag, todayFlag } from '../time-flag';
 import { readWorkloadFlags, workloadFlags } from '../workload-flags';
 
@@ -78,7 +78,7 @@ const wishFlags: readonly Flag[] = [
 ];
 
 /** `regionwise design` recommends a cluster for a workload and writes its files. */
-export const design: Command = {
+export const design: CliCommand = {
   name: 'design',
   operands: '[PLAN]',
   about: tr('recommend a cluster for a workload, and write its files'),
@@ -125,7 +125,7 @@ export const design: Command = {
   run,
 };
 
-async function run(call: Call): Promise<ExitCode | Refusal> {
+async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   const { paths, flags, language, terminal } = call;
   const [fromPath, outputFolder] = [flags.text('from'), flags.text('output')];
   const horizon = readHorizonFlag(call);
@@ -156,7 +156,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     const [size, limit] = [Math.ceil(planStats.size / 2 ** 20), limits.fileLength / 2 ** 20];
     return refuse(message(cliMessages.tooLarge, { path, size, limit }));
   }
-  const progress = new Progress('design', terminal);
+  const progress = new ProgressLine('design', terminal);
   const steps = designing(planInput.files[0], {
     language,
     flags: {

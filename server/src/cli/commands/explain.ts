@@ -5,7 +5,7 @@ import { describePlanKey, listPlanKeys, settingsNamed, similarPlanKeys, similarS
 import { resourceNames, toJson } from '#core/model';
 import { documentedRules, findDocumentedRule } from '#core/rules';
 import { rulePageOf } from '../../rule-pages/page-of';
-import { type Call, type Command, type Refusal, refuse } from '../command';
+import { type Call, type CliCommand, refuse, type UsageRefusal } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { formatFlag } from '../flags';
 import { cliMessages } from '../messages';
@@ -15,7 +15,7 @@ import { settingsAsJson, settingsText } from '../output/settings';
 import { formatTable } from '../text/table';
 
 /** `regionwise explain CODE` prints the page of a finding's code, and `explain KEY` describes a key. Alone, it lists all codes. */
-export const explain: Command = {
+export const explain: CliCommand = {
   name: 'explain',
   operands: '[CODE|KEY]',
   about: tr('explain a finding with its sources, a key of the plan file or a setting of a server'),
@@ -44,7 +44,7 @@ export const explain: Command = {
   run,
 };
 
-async function run(call: Call): Promise<ExitCode | Refusal> {
+async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   const { paths, flags, language, terminal, style } = call;
   const asJson = flags.text('format') === 'json';
   const term = pageOfTerm(paths.join(' '), call);
@@ -82,7 +82,7 @@ function pageOfTerm(term: string, { language }: Call): string | undefined {
 }
 
 /** Describes a key of the plan file. The word `plan` lists all keys. */
-function explainKey(key: string, call: Call): ExitCode | Refusal {
+function explainKey(key: string, call: Call): ExitCode | UsageRefusal {
   const { flags, language, terminal, style } = call;
   const help = describePlanKey(key, language);
   if (help === undefined && key !== 'plan') return explainSetting(key, call);
@@ -95,7 +95,7 @@ function explainKey(key: string, call: Call): ExitCode | Refusal {
 const maxSettings = 6;
 
 /** Describes a setting for each server that has it, and a system variable or a field of that name. */
-function explainSetting(key: string, { flags, language, terminal, style }: Call): ExitCode | Refusal {
+function explainSetting(key: string, { flags, language, terminal, style }: Call): ExitCode | UsageRefusal {
   const settings = settingsNamed(key);
   const others = [variableNamed(key, newestLts) ?? [], fieldsNamed(key)].flat();
   // A word such as `memory` ends several keys of the plan file, which are the likelier meaning.
@@ -139,7 +139,7 @@ function ruleTable({ language, style }: Call): string {
  * Refuses an unknown code or key, and suggests a similar one. It also finds a code by its part after the slash, because users
  * often type only that part.
  */
-function refuseUnknownCode(code: string): Refusal {
+function refuseUnknownCode(code: string): UsageRefusal {
   const codes = documentedRules.map((rule) => rule.code);
   const similarCode =
     codes.find((knownCode) => knownCode.endsWith(`/${code.toLowerCase()}`)) ??

@@ -3,7 +3,7 @@ import { updateImport } from '#core/commands';
 import { importFiles } from '#core/generate';
 import { dateOrders } from '#core/input';
 import { importSummary } from '#core/present';
-import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
+import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readNamedFiles } from '../files/read-named';
 import { pathIn } from '../files/spelling';
@@ -23,7 +23,7 @@ const messages = {
 };
 
 /** `regionwise import` creates a topology, a plan and dumps from saved output or from a running cluster. */
-export const importCluster: Command = {
+export const importCluster: CliCommand = {
   name: 'import',
   operands: '[FILE…]',
   about: tr('write a topology and plan file from pasted output, a schema or a running cluster'),
@@ -83,7 +83,7 @@ export const importCluster: Command = {
   run,
 };
 
-async function run(call: Call): Promise<ExitCode | Refusal> {
+async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   const { paths, flags, language, terminal } = call;
   const today = readTodayFlag(call) ?? terminal.today();
   if (isRefusal(today)) return today;

@@ -1,11 +1,11 @@
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { tr } from '#core/base';
-import type { Command } from '../command';
+import type { CliCommand } from '../command';
 import { exitCode } from '../exit';
 
 /** `regionwise lsp --stdio` starts the language server, which is a separate bundle. */
-export const lsp: Command = {
+export const lsp: CliCommand = {
   name: 'lsp',
   operands: '--stdio',
   about: tr('start the language server (for editors)'),

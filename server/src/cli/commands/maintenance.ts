@@ -2,7 +2,7 @@ import { message, render, tr } from '#core/base';
 import { maintenance as planMaintenance } from '#core/index';
 import { maintenanceSummary } from '#core/present';
 import { readClusterVersionFlag } from '../cluster-version';
-import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
+import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readWithState } from '../files/state-input';
 import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
@@ -14,7 +14,7 @@ import { setFlag } from '../workload-flags';
 const noTime = tr('--for must be longer than 0, such as 45min');
 
 /** `regionwise maintenance` says whether machines may be stopped on purpose, and in which waves. */
-export const maintenance: Command = {
+export const maintenance: CliCommand = {
   name: 'maintenance',
   operands: '[PATH…]',
   about: tr('say whether machines may be stopped, and plan the waves'),
@@ -70,7 +70,7 @@ export const maintenance: Command = {
   run,
 };
 
-async function run(call: Call): Promise<ExitCode | Refusal> {
+async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   const { flags, language } = call;
   const versionOption = readClusterVersionFlag(flags);
   if (isRefusal(versionOption)) return versionOption;

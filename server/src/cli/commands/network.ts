@@ -2,7 +2,7 @@ import { message, tr } from '#core/base';
 import { network as networkAnswer } from '#core/index';
 import { networkSummary } from '#core/present';
 import { readClusterVersionFlag } from '../cluster-version';
-import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
+import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readForAnswer } from '../files/input';
 import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
@@ -12,7 +12,7 @@ import { readTodayFlag, todayFlag } from '../time-flag';
 import { setFlag } from '../workload-flags';
 
 /** `regionwise network` shows what each site waits for, and where the leaders belong. */
-export const network: Command = {
+export const network: CliCommand = {
   name: 'network',
   operands: 'PATH…',
   about: tr('show what distance costs each site, and where the leaders belong'),
@@ -55,7 +55,7 @@ export const network: Command = {
   run,
 };
 
-async function run(call: Call): Promise<ExitCode | Refusal> {
+async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   const { flags, language } = call;
   const versionOption = readClusterVersionFlag(flags);
   if (isRefusal(versionOption)) return versionOption;

@@ -12,12 +12,12 @@ import { formatOutcome, type Headline, type NodePool, toJson } from '#core/model
 import { poolLines } from '#core/present';
 import {
   type Call,
-  type Command,
+  type CliCommand,
   type Flag,
   type FlagValues,
   isRefusal,
-  type Refusal,
   refuse,
+  type UsageRefusal,
 } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { pathIn } from '../files/spelling';
@@ -76,7 +76,7 @@ const answerFlags: readonly Flag[] = [
 ];
 
 /** `regionwise new` creates a starter topology and its plan. */
-export const newCluster: Command = {
+export const newCluster: CliCommand = {
   name: 'new',
   operands: '',
   about: tr('create a topology that is ready to deploy, and its plan file'),
@@ -107,7 +107,7 @@ export const newCluster: Command = {
   run,
 };
 
-async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode | Refusal> {
+async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode | UsageRefusal> {
   const [path] = paths;
   if (path !== undefined) return refuse(message(cliMessages.newWithPath, { path }));
   const output = flags.text('output') ?? '-';
@@ -148,7 +148,7 @@ function filesFrom(
       outcome?: Headline;
       notes?: readonly string[];
     }
-  | Refusal {
+  | UsageRefusal {
   // `--data` means the same as in the other commands. Only the example amount is a size in MySQL.
   const dataKind = flags.text('data-kind') ?? (flags.text('data') === undefined ? 'mysql' : 'raw');
   const flagEntries = [...answerFlags.map(({ name }) => [name, flags.text(name)]), ['data-kind', dataKind]];

@@ -4,7 +4,7 @@ import { overviewFor } from '#core/commands';
 import { toJson } from '#core/model';
 import { allClustersSummary, oneClusterSummary, summaryMarkdown } from '#core/present';
 import { readClusterVersionFlag } from '../cluster-version';
-import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
+import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readForAnswer } from '../files/input';
 import { allFlag, clusterFlag, clusterVersionFlag, formatFlag, htmlFlag } from '../flags';
@@ -12,14 +12,14 @@ import { writeOverviewPage } from '../output/overview-page';
 import { inputFlagsOf } from '../output/print-answer';
 import { summaryText } from '../output/summary-text';
 import { printWarnings } from '../output/warnings';
-import { Progress } from '../progress';
+import { ProgressLine } from '../progress';
 import { readTodayFlag, todayFlag } from '../time-flag';
 
 /** With more files than this, memory matters more than the time for collecting garbage. */
 const manyFiles = 100;
 
 /** `regionwise overview` shows how one cluster stands, or one row for each cluster of a folder. */
-export const overview: Command = {
+export const overview: CliCommand = {
   name: 'overview',
   operands: '[PATH…]',
   about: tr('show how each cluster stands, and what to do first'),
@@ -55,7 +55,7 @@ export const overview: Command = {
   run,
 };
 
-async function run(call: Call): Promise<ExitCode | Refusal> {
+async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   const { flags, language, terminal } = call;
   const versionOption = readClusterVersionFlag(flags);
   if (isRefusal(versionOption)) return versionOption;
@@ -67,7 +67,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const format = flags.text('format') ?? 'text';
   // A row leaves only garbage behind, but V8 would let the heap grow fourfold before it collects that.
   if (input.files.length > manyFiles) setFlagsFromString('--heap-growing-percent=50');
-  const progress = new Progress('overview', terminal);
+  const progress = new ProgressLine('overview', terminal);
   const answer = overviewFor(
     input.files,
     {

@@ -9,7 +9,7 @@ import { failureWords } from '#core/simulator';
 import type { InputFile } from '#core/workspace';
 import { version } from '../../version';
 import { readClusterVersionFlag } from '../cluster-version';
-import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
+import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
 import { commandLine } from '../command-line';
 import { type ExitCode, exitCode } from '../exit';
 import { readForAnswer } from '../files/input';
@@ -30,7 +30,7 @@ import { reportTitle, reportWrittenMessage } from '../output/messages';
 import { AnswerPrinter, inputFlagsOf } from '../output/print-answer';
 import { regionSections } from '../output/region-sections';
 import { regionsText } from '../output/regions-text';
-import { Progress } from '../progress';
+import { ProgressLine } from '../progress';
 import { readDurationFlag, readTodayFlag, todayFlag } from '../time-flag';
 import { setFlag } from '../workload-flags';
 
@@ -43,7 +43,7 @@ const messages = {
 } as const;
 
 /** `regionwise simulate` simulates a failure or a scenario. */
-export const simulate: Command = {
+export const simulate: CliCommand = {
   name: 'simulate',
   operands: 'PATH… --fail DOMAIN',
   about: tr('simulate a failure or a scenario: downtime, data loss, repair and load'),
@@ -141,7 +141,7 @@ function timeFlag(name: string, about: Template) {
   return { name, type: 'text', placeholder: 'TIME', about } as const;
 }
 
-async function run(call: Call): Promise<ExitCode | Refusal> {
+async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   const { flags } = call;
   const scenario = flags.text('scenario');
   const paths = scenario === undefined ? call.paths : [...call.paths, scenario];
@@ -181,9 +181,9 @@ function runSimulation(
   input: InputSet,
   times: TimeFlagsMs,
   printer: AnswerPrinter<SimulateResult>,
-): Outcome<SimulateResult> | Refusal {
+): Outcome<SimulateResult> | UsageRefusal {
   const { flags, language, terminal } = call;
-  const progress = new Progress('simulate', terminal);
+  const progress = new ProgressLine('simulate', terminal);
   const versionOption = readClusterVersionFlag(flags);
   if (isRefusal(versionOption)) return versionOption;
   const today = readTodayFlag(call);
@@ -257,7 +257,7 @@ async function writeSimulationReport(
   files: readonly InputFile[],
   result: SimulateResult,
   htmlPath: string,
-): Promise<Refusal | undefined> {
+): Promise<UsageRefusal | undefined> {
   const command = commandLine([
     'simulate',
     ...paths,
@@ -318,7 +318,7 @@ async function writeSimulationReport(
 /** The values of `--for`, `--until` and `--at`, in milliseconds. */
 type TimeFlagsMs = Readonly<Partial<Record<'for' | 'until' | 'at', number>>>;
 
-function readTimes(call: Call): TimeFlagsMs | Refusal {
+function readTimes(call: Call): TimeFlagsMs | UsageRefusal {
   const times: Partial<Record<'for' | 'until' | 'at', number>> = {};
   for (const flag of ['for', 'until', 'at'] as const) {
     const time = readDurationFlag(call, flag);

@@ -12,7 +12,7 @@ import { chosenRemedy, remedyKinds } from '#core/model';
 import { sizeSummary } from '#core/present';
 import { purchaseRequest } from '../../report/purchase-request';
 import { readClusterVersionFlag } from '../cluster-version';
-import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
+import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readForAnswer } from '../files/input';
 import { readVersion } from '../files/versions';
@@ -35,7 +35,7 @@ const messages = {
 } as const;
 
 /** `regionwise size` compares the resources that a workload needs with the resources of a cluster. */
-export const size: Command = {
+export const size: CliCommand = {
   name: 'size',
   operands: 'PATH…',
   about: tr('calculate how many machines the workload needs, and what limits them'),
@@ -103,7 +103,7 @@ export const size: Command = {
   run,
 };
 
-async function run(call: Call): Promise<ExitCode | Refusal> {
+async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   const { flags, language, terminal } = call;
   const versionOption = readClusterVersionFlag(flags);
   if (isRefusal(versionOption)) return versionOption;
@@ -188,7 +188,7 @@ function withEventKeys(result: SizeResult): SizeResult {
 }
 
 /** Reads the version that `--deployed` names. Without the flag, reads the last commit of the first path, if git has one. */
-async function readDeployed(call: Call): Promise<DeployedVersion | Refusal | undefined> {
+async function readDeployed(call: Call): Promise<DeployedVersion | UsageRefusal | undefined> {
   const named = call.flags.text('deployed');
   const files = await readVersion(named ?? `HEAD:${call.paths[0]}`, call);
   if (isRefusal(files)) return named === undefined ? undefined : files;
@@ -200,7 +200,7 @@ async function readDeployed(call: Call): Promise<DeployedVersion | Refusal | und
 }
 
 /** Refuses an unknown figure. Suggests up to four names that begin with `name`, or else the most similar name. */
-function refuseUnknownFigure(name: string, names: readonly string[], { language }: Call): Refusal {
+function refuseUnknownFigure(name: string, names: readonly string[], { language }: Call): UsageRefusal {
   // Skip the names with `@`, which belong to the sizing profile that is not in use.
   const namesWithPrefix = [...new Set(names)].filter(
     (one) => one.startsWith(`${name.toLowerCase()}.`) && !one.includes('@'),

@@ -2,7 +2,7 @@ import { render, tr } from '#core/base';
 import { why as answerWhy } from '#core/index';
 import { whySummary } from '#core/present';
 import { readClusterVersionFlag } from '../cluster-version';
-import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
+import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readWithState } from '../files/state-input';
 import { allFlag, clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
@@ -12,7 +12,7 @@ import { readTodayFlag, todayFlag } from '../time-flag';
 import { setFlag } from '../workload-flags';
 
 /** `regionwise why` explains what PD does with a store or a Region, or why PD does nothing. */
-export const why: Command = {
+export const why: CliCommand = {
   name: 'why',
   operands: '[PATH…]',
   about: tr('explain why PD does or does not move a Region or use a store'),
@@ -86,7 +86,7 @@ export const why: Command = {
   run,
 };
 
-async function run(call: Call): Promise<ExitCode | Refusal> {
+async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   const { flags, language } = call;
   const versionOption = readClusterVersionFlag(flags);
   if (isRefusal(versionOption)) return versionOption;

@@ -12,7 +12,7 @@ import { absolutePath } from './location';
 import { makeFolder } from './put';
 import { withDeferredSignals } from './signals';
 
-export interface NewFile {
+export interface OutputFile {
   /** The path as shown in messages. */
   readonly path: string;
   /** The content, as one string or in chunks. */
@@ -21,7 +21,7 @@ export interface NewFile {
   readonly copyOf?: string | undefined;
 }
 
-export interface Draft {
+export interface DraftFile {
   /** The path of the destination, as shown in messages. */
   readonly path: string;
   /** The absolute path of the temporary file. */
@@ -38,12 +38,12 @@ const draftNamePattern = /^\.regionwise-(\d+)-\d+$/;
  * Ctrl-C interrupts the writing but not `commit`. Leftover drafts and new empty folders are always removed.
  */
 export function withDrafts(
-  files: readonly NewFile[],
+  files: readonly OutputFile[],
   cwd: string,
-  commit: (drafts: readonly Draft[]) => Promise<Message | undefined>,
+  commit: (drafts: readonly DraftFile[]) => Promise<Message | undefined>,
 ): Promise<Message | undefined> {
   return withDeferredSignals(async (signal) => {
-    const drafts: Draft[] = [];
+    const drafts: DraftFile[] = [];
     const createdFolders: string[] = [];
     try {
       for (const { path, text, copyOf } of files) {
@@ -72,7 +72,7 @@ export function withDrafts(
 /** Writes one draft. A copy may hold secrets, so only its owner can read it until it has the mode of its original. */
 async function writeDraft(
   draft: string,
-  text: NewFile['text'],
+  text: OutputFile['text'],
   originalPath: string | undefined,
   signal: AbortSignal,
 ): Promise<void> {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { errorCodeOrMessage } from '../../files/read-text';
 
 /** A subfolder or a regular file in a folder. */
-export interface Entry {
+export interface FolderEntry {
   readonly name: string;
   readonly isFolder: boolean;
 }
@@ -13,9 +13,9 @@ export interface Entry {
  * Returns the files and subfolders of a folder, sorted by name. Skips pipes, sockets and devices, which could block a
  * reader forever. Also skips links that do not lead to a file, such as the dangling links that editors leave.
  */
-export async function listFolderEntries(folder: string): Promise<Entry[]> {
+export async function listFolderEntries(folder: string): Promise<FolderEntry[]> {
   const dirents = await readdir(folder, { withFileTypes: true });
-  const entries: Entry[] = [];
+  const entries: FolderEntry[] = [];
   for (const entry of dirents.sort((a, b) => (a.name < b.name ? -1 : 1))) {
     const isFolder = entry.isDirectory();
     if (isFolder || (await leadsToFile(folder, entry))) entries.push({ name: entry.name, isFolder });

@@ -1,4 +1,4 @@
-import { type Call, type Refusal, refuse } from '../command';
+import { type Call, refuse, type UsageRefusal } from '../command';
 import type { Terminal } from '../terminal';
 import { type InputSet, readInput } from './read';
 import { readStateFiles } from './state';
@@ -11,7 +11,7 @@ import { readStateFiles } from './state';
 export async function readForAnswer(
   { paths, flags, terminal, reportSkippedInput }: Call,
   state: string | false | undefined = flags.text('state'),
-): Promise<InputSet | Refusal> {
+): Promise<InputSet | UsageRefusal> {
   const input = await readWithState(paths, terminal, state);
   const [unreadable] = input.refusals;
   if (unreadable !== undefined) return refuse(unreadable);

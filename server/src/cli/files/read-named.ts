@@ -3,7 +3,7 @@ import { readdir, stat } from 'node:fs/promises';
 import { groupBy, type Message, message, sum, tr } from '#core/base';
 import { excerptLimits, type SplitFile } from '#core/input';
 import { errorCodeOrMessage } from '../../files/read-text';
-import { type Refusal, refuse } from '../command';
+import { refuse, type UsageRefusal } from '../command';
 import { cliMessages } from '../messages';
 import type { Terminal } from '../terminal';
 import { inputTooLongMessage } from './bounded';
@@ -29,7 +29,7 @@ const minExcerptBytes = 192 * 1024;
 export async function readNamedFiles(
   paths: readonly string[],
   terminal: Terminal,
-): Promise<SplitFile[] | Refusal> {
+): Promise<SplitFile[] | UsageRefusal> {
   const files: SplitFile[] = [];
   const sizes = await sizesOf(paths, terminal.cwd);
   const budgets = budgetsOf(sizes);

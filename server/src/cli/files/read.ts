@@ -31,7 +31,7 @@ import {
   mayDescribeCluster,
   readFirstBytes,
 } from './candidates';
-import { type Entry, listFolderEntries } from './entries';
+import { type FolderEntry, listFolderEntries } from './entries';
 import { absolutePath, inRealFolder, realPath } from './location';
 import { type LocatedFile, RelatedFileLoader } from './related-files';
 import { SettingsLookup } from './settings';
@@ -297,7 +297,11 @@ async function expandOperand(path: string, absolute: string): Promise<OperandExp
 }
 
 /** Searches a folder recursively, in order of name, and adds the possible input files to `expansion`. */
-async function walk(folder: string, entries: readonly Entry[], expansion: OperandExpansion): Promise<void> {
+async function walk(
+  folder: string,
+  entries: readonly FolderEntry[],
+  expansion: OperandExpansion,
+): Promise<void> {
   for (const { name, isFolder } of entries) {
     const path = join(folder, name);
     if (!isFolder) {

@@ -9,7 +9,7 @@ import { message, tr } from '#core/base';
 import { isFoundList, mayBelong, toReadWith } from '#core/workspace';
 import { decode } from '../../files/decode';
 import { Git } from '../../git';
-import { type Refusal, refuse } from '../command';
+import { refuse, type UsageRefusal } from '../command';
 import type { Terminal } from '../terminal';
 import { type InputSet, readInput } from './read';
 
@@ -41,7 +41,7 @@ export async function readRevision(
   revision: string,
   path: string,
   terminal: Terminal,
-): Promise<InputSet | Refusal> {
+): Promise<InputSet | UsageRefusal> {
   const git = new Git(terminal.cwd);
   const temporaryFolder = await mkdtemp(join(tmpdir(), 'regionwise-'));
   try {

@@ -4,7 +4,7 @@ import { chunkedText, type Message, message, tr } from '#core/base';
 import { dumpPath, withoutPasswords } from '#core/generate';
 import type { ImportedDump } from '#core/input';
 import type { InputFile } from '#core/workspace';
-import { type Call, isRefusal, type Refusal, refuse } from '../command';
+import { type Call, isRefusal, refuse, type UsageRefusal } from '../command';
 import { readLive } from '../live/read-live';
 import { readForAnswer } from './input';
 import { isDumpFolder } from './state';
@@ -30,7 +30,7 @@ export interface StateInput {
 export async function readWithState(
   call: Call,
   command: 'why' | 'maintenance',
-): Promise<StateInput | Refusal> {
+): Promise<StateInput | UsageRefusal> {
   const { paths, flags, terminal } = call;
   const folders: string[] = [];
   for (const path of paths) if (path !== '-' && (await isDumpFolder(path, terminal))) folders.push(path);

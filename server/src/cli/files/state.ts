@@ -6,7 +6,7 @@ import { maxBytesOf, maxDumpBytes, whyUnreadable } from '../../files/input-file'
 import { nodeDisk } from '../../files/node-disk';
 import { errorCodeOrMessage, readText } from '../../files/read-text';
 import { cliMessages } from '../messages';
-import { Progress } from '../progress';
+import { ProgressLine } from '../progress';
 import type { Terminal } from '../terminal';
 import { listFolderEntries } from './entries';
 import { absolutePath } from './location';
@@ -104,7 +104,7 @@ async function readDump(absolute: string, path: string, terminal: Terminal): Pro
   const { bytes } = textOrFailure;
   if (bytes === undefined) return whyUnreadable(path, textOrFailure, maxDumpBytes);
   try {
-    const progress = new Progress(path, terminal);
+    const progress = new ProgressLine(path, terminal);
     const longFile = new LongFile(absolute, (bytesRead) => progress.report(bytesRead / bytes));
     const firstChunk = longFile.from(0).next().value ?? '';
     if (dumpKindByContent(firstChunk, jsonStart(firstChunk)) === 'regions')

@@ -6,7 +6,7 @@ import type { InputFile } from '#core/workspace';
 import { maxDumpBytes } from '../../files/input-file';
 import { nodeDisk } from '../../files/node-disk';
 import { readText } from '../../files/read-text';
-import { type Call, isRefusal, type Refusal, refuse } from '../command';
+import { type Call, isRefusal, refuse, type UsageRefusal } from '../command';
 import { absolutePath } from './location';
 import { readInput } from './read';
 import { parseRevisionOperand, readRevision } from './revision';
@@ -33,7 +33,7 @@ export async function readVersions(
   operands: readonly string[],
   call: Call,
   lists: readonly InputFile[] = [],
-): Promise<(readonly InputFile[] | Refusal)[] | Refusal> {
+): Promise<(readonly InputFile[] | UsageRefusal)[] | UsageRefusal> {
   const versions = [];
   for (const operand of operands) versions.push(await readVersion(operand, call));
   const stateFolder = call.flags.text('state');
@@ -55,7 +55,7 @@ export async function readVersions(
 export async function readVersion(
   operand: string,
   { terminal, flags }: Call,
-): Promise<readonly InputFile[] | Refusal> {
+): Promise<readonly InputFile[] | UsageRefusal> {
   // An operand that is not on the disk may have the form `REVISION:PATH`.
   const gitOperand = existsSync(absolutePath(terminal.cwd, operand))
     ? undefined

@@ -4,12 +4,12 @@ import { isSettings } from '#core/input';
 import type { InputFile } from '#core/workspace';
 import { errorCodeOrMessage } from '../../files/read-text';
 import { cliMessages } from '../messages';
-import { type Draft, type NewFile, withDrafts } from './drafts';
+import { type DraftFile, type OutputFile, withDrafts } from './drafts';
 import { absolutePath } from './location';
 import { pathIn } from './spelling';
 
 /** Returns the files for the folder of `--output`. Settings that come from that very folder are there already. */
-export function filesIn(folder: string, files: readonly InputFile[], cwd: string): NewFile[] {
+export function filesIn(folder: string, files: readonly InputFile[], cwd: string): OutputFile[] {
   return files
     .map(({ path, text, copyOf }) => ({ path: pathIn(folder, path), text, copyOf }))
     .filter(
@@ -22,7 +22,7 @@ export function filesIn(folder: string, files: readonly InputFile[], cwd: string
  * `finish` runs once the files exist. If it returns an error, they are removed again.
  */
 export function writeNewFiles(
-  files: readonly NewFile[],
+  files: readonly OutputFile[],
   cwd: string,
   finish?: (createdPaths: readonly string[]) => Promise<Message | undefined>,
 ): Promise<Message | undefined> {
@@ -35,7 +35,10 @@ export function writeNewFiles(
 }
 
 /** Renames the drafts until one fails, and appends the new files to `createdPaths`. */
-async function moveIntoPlace(drafts: readonly Draft[], createdPaths: string[]): Promise<Message | undefined> {
+async function moveIntoPlace(
+  drafts: readonly DraftFile[],
+  createdPaths: string[],
+): Promise<Message | undefined> {
   for (const { path, draft, target } of drafts) {
     try {
       // A rename would replace an existing file, so first reserve the name with an exclusive create.

@@ -5,7 +5,7 @@ import type { ReportData } from '#core/model';
 import { reportPage, withNonce } from '../../report/page';
 import type { Call } from '../command';
 import { cliMessages } from '../messages';
-import type { NewFile } from './drafts';
+import type { OutputFile } from './drafts';
 import { absolutePath } from './location';
 import { harmOfPage } from './protected';
 import { writeNewFiles } from './write-new';
@@ -34,7 +34,7 @@ export async function writeReport(
  * an error message on failure.
  */
 export async function writeFilesAndPage(
-  files: readonly NewFile[],
+  files: readonly OutputFile[],
   makePage: () => string,
   { flags, language, terminal }: Call,
 ): Promise<Message | undefined> {

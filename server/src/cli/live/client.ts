@@ -4,14 +4,14 @@
  */
 
 import type { Agent, IncomingMessage } from 'node:http';
-import { type Arguments, type Message, message, printBytes, type Template } from '#core/base';
+import { type Message, type MessageArguments, message, printBytes, type Template } from '#core/base';
 import { errorCodeOrMessage } from '../../files/read-text';
 import { readStream } from '../files/bounded';
 import type { Endpoint } from './endpoint';
 import { maskSecrets } from './mask';
 import { messages } from './messages';
 
-export interface Reply {
+export interface HttpReply {
   /** The path of the request, with its query. */
   readonly path: string;
   readonly status: number;
@@ -55,7 +55,7 @@ export function connectionProblem(code: string): Template | undefined {
     : undefined;
 }
 
-export class Client {
+export class HttpClient {
   private agent: Agent | undefined;
 
   constructor(
@@ -67,7 +67,7 @@ export class Client {
    * Returns the reply, whatever its status. Tries three times on transient errors. Throws `LiveError` if there is no
    * reply.
    */
-  async get(path: string): Promise<Reply> {
+  async get(path: string): Promise<HttpReply> {
     for (let attempt = 0; ; attempt++) {
       // The delay is undefined in the last attempt.
       const delayMs = retryDelaysMs[attempt];
@@ -86,12 +86,12 @@ export class Client {
   }
 
   /** Returns an error about this server, with `{address}` filled in. */
-  error(template: Template, args: Arguments = {}): LiveError {
+  error(template: Template, args: MessageArguments = {}): LiveError {
     return new LiveError(message(template, { address: this.endpoint.address, ...args }));
   }
 
   /** Returns the error for a reply that `server` (PD or Prometheus) would not normally send. */
-  unexpectedReplyError({ path: pathWithQuery, status, text }: Reply, server: string): LiveError {
+  unexpectedReplyError({ path: pathWithQuery, status, text }: HttpReply, server: string): LiveError {
     const { variablePrefix } = this.endpoint;
     const path = pathWithQuery.replace(/\?.*/, '');
     if (status >= 300 && status < 400) return this.error(messages.redirect, { status });
@@ -113,7 +113,7 @@ export class Client {
     this.agent?.destroy();
   }
 
-  private async send(path: string): Promise<Reply> {
+  private async send(path: string): Promise<HttpReply> {
     const { address, authorization } = this.endpoint;
     const { tls, timeoutSeconds: seconds } = this.options;
     // Load these modules lazily, so that they do not slow the start of other commands.

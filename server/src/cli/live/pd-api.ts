@@ -1,12 +1,16 @@
 /** This module parses the replies and the errors of PD's HTTP API. */
 
-import type { Client, Reply } from './client';
+import type { HttpClient, HttpReply } from './client';
 import { messages } from './messages';
 
 export const pdApiPath = '/pd/api/v1';
 
 /** Returns the JSON of a reply. Throws `LiveError` if PD reports an error, or if `isExpected` rejects the JSON. */
-export function parsePdReply<Json>(client: Client, reply: Reply, isExpected: (json: Json) => boolean): Json {
+export function parsePdReply<Json>(
+  client: HttpClient,
+  reply: HttpReply,
+  isExpected: (json: Json) => boolean,
+): Json {
   const { status, text } = reply;
   if (status === 200) {
     try {

@@ -1,6 +1,6 @@
 /** This module reads all Regions from PD, page by page. */
 
-import type { Client } from './client';
+import type { HttpClient } from './client';
 import { messages } from './messages';
 import { parsePdReply, pdApiPath } from './pd-api';
 
@@ -38,7 +38,7 @@ export interface RegionList {
  * file. Throws `LiveError`.
  */
 export async function readRegions(
-  client: Client,
+  client: HttpClient,
   expectedCount: number,
   onPage: (count: number) => void,
 ): Promise<RegionList> {
@@ -100,7 +100,7 @@ export async function readRegions(
   };
 }
 
-async function readPage(client: Client, hexKey: string): Promise<Page> {
+async function readPage(client: HttpClient, hexKey: string): Promise<Page> {
   // Send the key as raw bytes, because PD before v8.5 ignores `format=hex`.
   const reply = await client.get(
     `${pdApiPath}/regions/key?key=${hexKey.replace(/../g, '%$&')}&limit=${pageSize}`,

@@ -9,8 +9,8 @@ import {
   type ImportedDump,
   type Inventory,
 } from '#core/input';
-import type { Progress } from '../progress';
-import { type Client, LiveError } from './client';
+import type { ProgressLine } from '../progress';
+import { type HttpClient, LiveError } from './client';
 import { messages } from './messages';
 import { parsePdReply, pdApiPath } from './pd-api';
 import { readRegions } from './pd-regions';
@@ -28,7 +28,11 @@ const maxUnanswered = 2;
  * Reads the dumps that `--state` takes. Throws `LiveError`. With `allowsGaps`, a failed request becomes a warning,
  * unless PD answers none.
  */
-export async function readPd(client: Client, progress: Progress, allowsGaps: boolean): Promise<PdInventory> {
+export async function readPd(
+  client: HttpClient,
+  progress: ProgressLine,
+  allowsGaps: boolean,
+): Promise<PdInventory> {
   const dumps: ImportedDump[] = [];
   const warnings: Message[] = [];
   const errors: LiveError[] = [];

@@ -4,8 +4,8 @@ import { message, render } from '#core/base';
 import {
   asPartial,
   fitsQuery,
-  type ImportResult,
   type Inventory,
+  type InventoryResult,
   type MeasureOptions,
   measureCluster,
   queryPath,
@@ -17,8 +17,8 @@ import { errorCodeOrMessage } from '../../files/read-text';
 import type { Call, FlagValues } from '../command';
 import { readAtMost } from '../files/bounded';
 import { absolutePath } from '../files/location';
-import { Progress } from '../progress';
-import { Client, type ClientOptions, LiveError } from './client';
+import { ProgressLine } from '../progress';
+import { type ClientOptions, HttpClient, LiveError } from './client';
 import { type Endpoint, readEndpoint } from './endpoint';
 import { defaultDays, defaultTimeoutSeconds } from './flags';
 import { messages } from './messages';
@@ -40,7 +40,7 @@ export async function readLive(
   call: LiveCall,
   files: readonly InputFile[],
   command: 'import' | 'why' | 'maintenance' = 'import',
-): Promise<NonNullable<ImportResult>> {
+): Promise<NonNullable<InventoryResult>> {
   const { flags, language, terminal } = call;
   try {
     checkFlagDependencies(flags, command === 'import' ? importDependencies : pdDependencies);
@@ -55,11 +55,11 @@ export async function readLive(
     const options = { tls, timeoutSeconds: flags.number('timeout') ?? defaultTimeoutSeconds };
     const withClient = async <Result>(
       endpoint: Endpoint,
-      read: (client: Client, progress: Progress) => Promise<Result>,
+      read: (client: HttpClient, progress: ProgressLine) => Promise<Result>,
     ) => {
-      const client = new Client(endpoint, options);
+      const client = new HttpClient(endpoint, options);
       const progressLabel = render(message(messages.reading, { address: endpoint.address }), language);
-      return read(client, new Progress(progressLabel, terminal)).finally(() => client.close());
+      return read(client, new ProgressLine(progressLabel, terminal)).finally(() => client.close());
     };
     const fromPd =
       pd && (await withClient(pd, (client, progress) => readPd(client, progress, command === 'why')));
@@ -151,8 +151,8 @@ async function readCertificates(
  * series back.
  */
 async function readPrometheus(
-  client: Client,
-  progress: Progress,
+  client: HttpClient,
+  progress: ProgressLine,
   options: MeasureOptions,
 ): Promise<readonly Inventory[]> {
   const measurement = measureCluster(options);

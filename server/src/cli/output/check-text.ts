@@ -5,10 +5,10 @@ import {
   type Language,
   message,
   punctuation,
-  type Range,
   render,
   type Severity,
   sanitizeLine,
+  type TextRange,
   trAs,
   translate,
 } from '#core/base';
@@ -138,7 +138,7 @@ function fixedLines(
 }
 
 /** Returns `path:line:column`, counted from 1, which terminals and editors show as a link. */
-export function formatPosition(path: string, range: Range): string {
+export function formatPosition(path: string, range: TextRange): string {
   return `${sanitizeLine(path)}:${range.start.line + 1}:${range.start.character + 1}`;
 }
 

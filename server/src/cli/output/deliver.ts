@@ -2,7 +2,7 @@
 
 import { type Message, message } from '#core/base';
 import type { CheckResult } from '#core/model';
-import { type FlagValues, type Refusal, refuse } from '../command';
+import { type FlagValues, refuse, type UsageRefusal } from '../command';
 import { writeText } from '../files/write-text';
 import { splitOutput } from '../flags';
 import { cliMessages } from '../messages';
@@ -21,7 +21,7 @@ export interface Destination {
  * Returns the destinations of `--format` and `--output FORMAT=FILE`. Standard output gets text, unless `--format` or
  * an output to `-` selects another format.
  */
-export function readDestinations(flags: FlagValues): readonly Destination[] | Refusal {
+export function readDestinations(flags: FlagValues): readonly Destination[] | UsageRefusal {
   const outputs: Destination[] = [];
   for (const value of flags.all('output')) {
     const { format, file } = splitOutput(value);

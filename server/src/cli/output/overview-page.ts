@@ -11,7 +11,7 @@ import type { Call } from '../command';
 import { commandLine } from '../command-line';
 import { absolutePath } from '../files/location';
 import { writeReport } from '../files/write-report';
-import { Progress } from '../progress';
+import { ProgressLine } from '../progress';
 import { reportTitle, reportWrittenMessage } from './messages';
 import { inputFlagsOf } from './print-answer';
 
@@ -26,7 +26,7 @@ export async function writeOverviewPage(
   if (path === undefined) return undefined;
   const inputFlags = inputFlagsOf(flags, ['cluster', 'today', 'cluster-version']);
   const madeBy = { version, command: commandLine(['overview', ...paths, ...inputFlags, '--html', path]) };
-  const progress = new Progress('overview --html', terminal);
+  const progress = new ProgressLine('overview --html', terminal);
   const data = withPasted(files, { language, ...options, isAboutFailures: true }, (prepared) => ({
     ok: true,
     result: report(

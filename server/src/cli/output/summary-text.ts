@@ -4,12 +4,12 @@ import { formatIn, punctuation, sanitizeLine, tr, translate } from '#core/base';
 import { padEnd, width } from '#core/model';
 import {
   composeScreen,
-  type Line,
   type ListItem,
   markedText,
   nextBlock,
   pasteBlocks,
   type Screen,
+  type ScreenLine,
   type Section,
   type Summary,
   stepNumbers,
@@ -84,7 +84,7 @@ function indented(text: string, prefix: string, hang = 0): string[] {
   ];
 }
 
-function figureLines(figures: readonly Line[], { style, language }: PrintOptions): string[] {
+function figureLines(figures: readonly ScreenLine[], { style, language }: PrintOptions): string[] {
   const labelWidth = Math.max(0, ...figures.map(({ label }) => width(label)));
   return figures.flatMap(({ label, text, note, status }) => {
     const whole = note === undefined ? text : text + punctuation(language).remark(note);
@@ -107,7 +107,7 @@ function partLines(screen: Screen, part: TitledPart, print: PrintOptions): strin
 }
 
 /** Returns the table and the commands of a statement. */
-function belowText({ table, step }: Line, indent: number, print: PrintOptions): string[] {
+function belowText({ table, step }: ScreenLine, indent: number, print: PrintOptions): string[] {
   const margin = ' '.repeat(indent);
   const rows = table ? fittedTable(table, print, terminal.columns - indent) : [];
   const commands = pasteBlocks([...(step?.setup ?? []), ...(step?.commands ?? [])]).flatMap(

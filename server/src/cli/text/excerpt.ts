@@ -1,8 +1,8 @@
-import { coveredText, isBinary, type Range, remembered, sanitizeLine } from '#core/base';
+import { coveredText, isBinary, remembered, sanitizeLine, type TextRange } from '#core/base';
 import { padStart, width } from '#core/model';
 
 /** A line of a file with an underline, as printed below a finding. */
-export interface Excerpt {
+export interface LineExcerpt {
   /** The source line with its number, such as `  39 | host: a`. */
   readonly source: string;
   /** The blank prefix that is printed before the underline. */
@@ -20,7 +20,7 @@ export function sourceLines(path: string, text: string): string[] {
 }
 
 /** Returns a source line with carets below the range. For a range over several lines, returns the first line. */
-export function excerpt(lines: readonly string[], range: Range): Excerpt | undefined {
+export function excerpt(lines: readonly string[], range: TextRange): LineExcerpt | undefined {
   const line = sanitizedLine(lines, range.start.line);
   if (line === undefined || isBinaryFile(lines)) return undefined;
   const from = Math.min(range.start.character, line.length);

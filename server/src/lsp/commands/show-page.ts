@@ -11,11 +11,11 @@ export interface Page {
   readonly text: string;
   /** True to open the page in the browser, and false to open it in the editor. */
   readonly external: boolean;
-  readonly verdict?: Verdict | undefined;
+  readonly verdict?: PageVerdict | undefined;
 }
 
 /** What a page says. It shares one message with the page's path, because some editors show only the last message. */
-export interface Verdict {
+export interface PageVerdict {
   readonly type: 'information' | 'warning';
   /** The headline with its figures. */
   readonly text: string;
@@ -49,7 +49,7 @@ export async function openFile(
 
 function showAfter(
   session: Session,
-  verdict: Verdict | undefined,
+  verdict: PageVerdict | undefined,
   type: 'information' | 'error',
   text: string,
 ): void {

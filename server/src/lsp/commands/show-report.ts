@@ -5,7 +5,7 @@ import type { OpenDocument } from '../documents/document';
 import { report } from '../requests/report';
 import type { Session } from '../session';
 import { showNoResult } from './show-message';
-import { fileStem, showPage, type Verdict } from './show-page';
+import { fileStem, type PageVerdict, showPage } from './show-page';
 import { topologyForCommand } from './topology';
 
 /** Runs `regionwise.showReport [uri, place]`, which opens the report of a cluster in the browser, on that place's tab. */
@@ -27,7 +27,7 @@ export async function showReportPage(
   session: Session,
   { path }: OpenDocument,
   html: string,
-  verdict?: Verdict,
+  verdict?: PageVerdict,
 ): Promise<void> {
   const text = withNonce(html, crypto.randomUUID());
   await showPage(session, { name: `${fileStem(path)}.html`, text, external: true, verdict });

@@ -4,7 +4,7 @@ import type { Diagnostic, Range } from 'vscode-languageserver';
 import { type Finding, type Language, remembered } from '#core/base';
 import { toRange } from '../convert';
 import { moveRangeThroughEdits } from '../documents/carry';
-import type { LastGoodState, OpenDocument, Reading } from '../documents/document';
+import type { DocumentAnalysis, LastGoodState, OpenDocument } from '../documents/document';
 import { languageOf, type Session } from '../session';
 import { type DiagnosticContext, toDiagnostic } from './to-diagnostic';
 
@@ -35,7 +35,11 @@ export function documentDiagnostics(session: Session, document: OpenDocument): S
   return { diagnostics: withLastGoodDiagnostics(fresh, lastGood), expiresInMs: remainingMs };
 }
 
-function freshDiagnostics(session: Session, document: OpenDocument, reading: Reading): readonly Diagnostic[] {
+function freshDiagnostics(
+  session: Session,
+  document: OpenDocument,
+  reading: DocumentAnalysis,
+): readonly Diagnostic[] {
   reading.diagnostics ??= toDiagnostics(session, document, reading, reading.findings);
   return reading.diagnostics;
 }
@@ -44,7 +48,7 @@ function freshDiagnostics(session: Session, document: OpenDocument, reading: Rea
 export function toDiagnostics(
   session: Session,
   document: OpenDocument,
-  reading: Reading,
+  reading: DocumentAnalysis,
   findings: readonly Finding[],
 ): Diagnostic[] {
   const context: DiagnosticContext = {

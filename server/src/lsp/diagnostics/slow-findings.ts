@@ -1,11 +1,11 @@
 import type { CodeActionParams } from 'vscode-languageserver';
 import { toRange, touches } from '../convert';
-import type { OpenDocument, Reading } from '../documents/document';
+import type { DocumentAnalysis, OpenDocument } from '../documents/document';
 import { inTurn } from '../idle-answer';
 import { languageOf, type Session } from '../session';
 
 /** Returns the document's latest reading, once the worker has added the findings of the slow rules. */
-export function completeReading(session: Session, document: OpenDocument): Promise<Reading> {
+export function completeReading(session: Session, document: OpenDocument): Promise<DocumentAnalysis> {
   return inTurn(
     session,
     document,
@@ -37,7 +37,7 @@ export function mayHaveSlowFix(
   { range }: CodeActionParams,
 ): boolean {
   const { pending, findings, lines } = documents.read(document);
-  const countIn = (list: Reading['findings'] = []) =>
+  const countIn = (list: DocumentAnalysis['findings'] = []) =>
     list.filter(({ at }) => touches(toRange(at, lines), range)).length;
   const quickCount = countIn(pending?.quick.byFile.get(document.path));
   const isAtSection = pending?.quick.clusters.some(({ sections }) =>

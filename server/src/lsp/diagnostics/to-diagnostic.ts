@@ -1,14 +1,14 @@
 import type { Diagnostic, DiagnosticRelatedInformation } from 'vscode-languageserver';
 import { type Finding, type Language, render, type Severity } from '#core/base';
-import type { Client } from '../client';
+import type { ClientFeatures } from '../client';
 import { toRange } from '../convert';
-import type { Reading } from '../documents/document';
+import type { DocumentAnalysis } from '../documents/document';
 import { DiagnosticSeverity, DiagnosticTag } from '../protocol-values';
 import { rulePageUrlOf } from '../rule-page';
 
 export interface DiagnosticContext {
-  readonly reading: Reading;
-  readonly client: Client;
+  readonly reading: DocumentAnalysis;
+  readonly client: ClientFeatures;
   readonly language: Language;
   /** Returns the URI of a path that a finding refers to, or undefined if the file is unknown. */
   readonly uriOf: (path: string) => string | undefined;

@@ -14,13 +14,13 @@ import {
 import { DidChangeWatchedFilesNotification } from '../protocol-values';
 import type { Session } from '../session';
 import type { ListFolder } from './folders';
-import type { ReadFile } from './related-files';
+import type { FileReader } from './related-files';
 import type { WatchFolder } from './watchers';
 
 type FileAccess = Pick<Session, 'client' | 'connection' | 'host'>;
 
 /** Returns a function that reads closed files: through the client if it supports that, and otherwise through the host. */
-export function fileReader({ client, connection, host }: FileAccess): ReadFile | undefined {
+export function fileReader({ client, connection, host }: FileAccess): FileReader | undefined {
   if (!client.readsFiles) return host.readFile;
   return async (uri, maxBytes) => {
     const params: ReadFileParams = { uri, bytesMost: maxBytes };

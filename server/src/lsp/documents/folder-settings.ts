@@ -1,7 +1,7 @@
-import { type FileAddress, locate, type Neighbour } from './neighbours';
+import { type FileAddress, locate, type NeighbourDocument } from './neighbours';
 
 /** A settings file that may apply to a document. */
-export interface SettingsCandidate extends Neighbour {
+export interface SettingsCandidate extends NeighbourDocument {
   /** The folder of the settings file, relative to the document's folder: empty, `../`, `../../` and so on. */
   readonly folder: string;
   /** The document's path, relative to the folder of the settings file. */

@@ -7,7 +7,7 @@ import { resolvePath } from '#core/workspace';
  * A file that may belong to a document, such as its plan, a dump, or the topology that a scale-out file extends. The
  * file need not exist.
  */
-export interface Neighbour {
+export interface NeighbourDocument {
   readonly uri: string;
   /** The path by which the core refers to the file. */
   readonly path: string;
@@ -20,7 +20,7 @@ export interface Neighbour {
   readonly isRelevant?: (text: string) => boolean;
 }
 
-export type FileAddress = Pick<Neighbour, 'uri' | 'path'>;
+export type FileAddress = Pick<NeighbourDocument, 'uri' | 'path'>;
 
 /** Returns the file that a document calls `name`. An untitled document has no folder, and so names none. */
 export function locate(from: FileAddress, name: string): FileAddress | undefined {

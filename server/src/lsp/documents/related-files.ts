@@ -1,6 +1,6 @@
 /**
  * Caches *related files*: the files that are analysed together with an open document, such as its plan and its dumps. A
- * `Neighbour` holds the URI and path of such a file.
+ * `NeighbourDocument` holds the URI and path of such a file.
  */
 
 import type { InputFile } from '#core/workspace';
@@ -8,10 +8,10 @@ import { maxBytesOf, toRelatedFile } from '../../files/input-file';
 import type { FileRead } from '../../files/read-text';
 import type { Host } from '../host';
 import { waitWithTimeout } from '../read-timeout';
-import type { Neighbour } from './neighbours';
+import type { NeighbourDocument } from './neighbours';
 
 /** Reads a file that is not open in the editor. Returns undefined if it does not exist. */
-export type ReadFile = (uri: string, maxBytes: number) => Promise<FileRead | undefined>;
+export type FileReader = (uri: string, maxBytes: number) => Promise<FileRead | undefined>;
 
 /** A file that is analysed together with a document. It may be open or closed. */
 export interface RelatedFile extends Pick<InputFile, 'encoding' | 'unreadable' | 'isAmbiguous'> {
@@ -36,7 +36,7 @@ export class RelatedFileCache {
   private readonly pending = new Map<string, { readonly id: number; wait: Promise<void> | undefined }>();
   /**
    * The URIs of the files that a document names explicitly. Their text is always cached. Other files, found by listing
-   * a folder, are cached as missing if `Neighbour.isRelevant` rejects their text.
+   * a folder, are cached as missing if `NeighbourDocument.isRelevant` rejects their text.
    */
   private readonly namedUris = new Set<string>();
   /** The source of unique numbers, for the ids of reads and for revisions. */
@@ -44,9 +44,9 @@ export class RelatedFileCache {
 
   constructor(
     private readonly host: Host,
-    private readonly readFile: ReadFile | undefined,
+    private readonly readFile: FileReader | undefined,
     /** Called when the text of a file has changed. */
-    private readonly onChanged: (neighbour: Neighbour) => void,
+    private readonly onChanged: (neighbour: NeighbourDocument) => void,
   ) {}
 
   get(uri: string): RelatedFile | undefined {
@@ -62,7 +62,7 @@ export class RelatedFileCache {
   }
 
   /** Starts reading a file, unless it is cached or already being read. */
-  ensureRead(neighbour: Neighbour): void {
+  ensureRead(neighbour: NeighbourDocument): void {
     const { uri, named } = neighbour;
     if (named && !this.namedUris.has(uri)) {
       this.namedUris.add(uri);
@@ -78,7 +78,7 @@ export class RelatedFileCache {
   }
 
   /** Reads a file, even if it is cached. After a timeout, the file counts as unreadable until the read finishes. */
-  read(neighbour: Neighbour): void {
+  read(neighbour: NeighbourDocument): void {
     if (this.readFile === undefined) return;
     const { uri, path } = neighbour;
     const id = ++this.counter;
@@ -117,7 +117,7 @@ export class RelatedFileCache {
    * Caches the result of a read, and calls `onChanged` if the file has changed. `content` is undefined for a missing
    * file.
    */
-  private cacheResult(neighbour: Neighbour, content: InputFile | undefined): void {
+  private cacheResult(neighbour: NeighbourDocument, content: InputFile | undefined): void {
     const { uri, path, isRelevant = () => true } = neighbour;
     const isUsable = content !== undefined && (this.namedUris.has(uri) || isRelevant(content.text));
     const { text, ...metadata } = isUsable ? content : { text: undefined };

@@ -3,7 +3,7 @@
 import { absolute, type Finding, remembered } from '#core/base';
 import { mayCostQuorum, mayHaveCost } from '#core/editor';
 import { severities } from '#core/model';
-import type { OpenDocument, Reading } from '../documents/document';
+import type { DocumentAnalysis, OpenDocument } from '../documents/document';
 import { languageOf, type Session } from '../session';
 import type { JobAnswerOf } from '../work/jobs';
 
@@ -16,7 +16,7 @@ const maxPrepared = 8;
 const pauseMs = 500;
 
 /** The costs of one text. An entry is undefined while its job runs. */
-const costsOf = remembered((_: Reading) => new Map<string, KnownCost>());
+const costsOf = remembered((_: DocumentAnalysis) => new Map<string, KnownCost>());
 
 /** Returns the findings with those on a quorum first, and then by severity. */
 export function worstFirst(findings: readonly Finding[]): Finding[] {

@@ -16,7 +16,7 @@ import {
   topologyHover,
   variableParagraphs,
 } from '#core/editor';
-import { type Cluster, type Instance, isIn, type Section } from '#core/input';
+import { type Cluster, type FileSection, type Instance, isIn } from '#core/input';
 import { unanswerable } from '#core/workspace';
 import type { ClustersParams, SimulatedDown } from '../../protocol/clusters';
 import { commands } from '../../protocol/requests';
@@ -154,7 +154,7 @@ async function survivalHover(
 ): Promise<Passage[]> {
   const reading = session.documents.read(document);
   const verdictLine = verdictLines(reading, document.path).find((candidate) => candidate.line === line);
-  const isOnLine = ({ key }: Section) =>
+  const isOnLine = ({ key }: FileSection) =>
     isIn(key, document.path) && toRange(key, reading.lines).start.line === line;
   if (verdictLine === undefined || verdictLine.cluster.sections.some(isOnLine)) return [];
   const survival = await answerWhenIdle(session, document, 'survival', { cluster: verdictLine.index }, token);

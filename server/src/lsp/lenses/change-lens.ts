@@ -3,14 +3,14 @@
  * opens the steps for rolling out the change. A *phrase* describes one difference, such as `+2 TiKV`. The *price tag*
  * lists the effects of the whole change, such as `+1,900 USD a month`.
  */
-import type { Phrase } from '#core/answers';
+import type { DifferencePhrase } from '#core/answers';
 import { asMap, formatIn, groupBy, punctuation } from '#core/base';
 import { findPath, isIn } from '#core/input';
 import { width } from '#core/model';
 import { commands, type Deployed } from '../../protocol/requests';
 import { toRange } from '../convert';
 import { deployedName, readDeployedFiles } from '../documents/deployed';
-import type { OpenDocument, Reading } from '../documents/document';
+import type { DocumentAnalysis, OpenDocument } from '../documents/document';
 import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
 import { type ChangeLensTexts, noChange } from '../work/change';
@@ -39,7 +39,7 @@ interface Comparison {
 const comparisons = new WeakMap<OpenDocument, Comparison>();
 
 /** Returns the lenses from the last finished comparison, so that the other lenses never wait for git. */
-export function changeRows(session: Session, document: OpenDocument, reading: Reading): LensRow[] {
+export function changeRows(session: Session, document: OpenDocument, reading: DocumentAnalysis): LensRow[] {
   const { words = noChange, deployed = document.deployed } = comparisons.get(document) ?? {};
   const { phrases, priceTag } = words;
   const language = languageOf(session, document.uri);
@@ -86,9 +86,9 @@ export function changeRows(session: Session, document: OpenDocument, reading: Re
  * section. Returns undefined if the section is in another file.
  */
 function linesOf(
-  { role, isShared }: Phrase,
+  { role, isShared }: DifferencePhrase,
   document: OpenDocument,
-  { clusters, lines }: Reading,
+  { clusters, lines }: DocumentAnalysis,
 ): LensRow['lines'] | undefined {
   const sections = clusters.flatMap((cluster) =>
     cluster.sections.filter((candidate) => candidate.role === role),

@@ -6,7 +6,7 @@ import { describeCluster } from '#core/model';
 import { unanswerable } from '#core/workspace';
 import { commands } from '../../protocol/requests';
 import { toRange } from '../convert';
-import type { OpenDocument, Reading } from '../documents/document';
+import type { DocumentAnalysis, OpenDocument } from '../documents/document';
 import { messages } from '../messages';
 import { missingPlanKeys } from '../requests/plan-questions';
 import { languageOf, type Session } from '../session';
@@ -22,7 +22,7 @@ const verdictColumns = 37;
  * Returns the top row of lenses for each cluster. A cluster with a workload has two verdict lenses, for survival and
  * for capacity, with the worse verdict first. `codeLens/resolve` fills in their titles later.
  */
-export function clusterRows(session: Session, document: OpenDocument, reading: Reading): LensRow[] {
+export function clusterRows(session: Session, document: OpenDocument, reading: DocumentAnalysis): LensRow[] {
   const { uri, path } = document;
   const { analysis } = reading;
   const language = languageOf(session, uri);
@@ -67,7 +67,7 @@ export interface VerdictLine {
  * Returns the line of the verdict lens for each whole cluster with TiKV. It is line 0 for a file's first cluster, and
  * otherwise the line where the cluster begins.
  */
-export function verdictLines({ clusters, lines }: Reading, path: string): VerdictLine[] {
+export function verdictLines({ clusters, lines }: DocumentAnalysis, path: string): VerdictLine[] {
   const startLines = clusters.flatMap((cluster, index) => {
     const { sections, place } = cluster;
     const firstSectionInFile = sections.find(({ key }) => isIn(key, path));

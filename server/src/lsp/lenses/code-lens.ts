@@ -10,11 +10,11 @@ import { statusMarks } from '#core/model';
 import { isScenarioName } from '#core/workspace';
 import { commands } from '../../protocol/requests';
 import { moveRangeThroughEdits } from '../documents/carry';
-import type { LastGoodState, OpenDocument, Reading } from '../documents/document';
+import type { DocumentAnalysis, LastGoodState, OpenDocument } from '../documents/document';
 import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
 import { clustersOfDocument } from '../work/document-clusters';
-import type { PlanQuestion } from '../work/plan';
+import type { PlanLensQuestion } from '../work/plan';
 import { changeRows, compareSoon } from './change-lens';
 import { clusterRows } from './cluster-row';
 import { designLenses } from './design-lens';
@@ -37,7 +37,7 @@ interface LensData {
    */
   readonly half?: VerdictSlot;
   /** For a lens in a plan, the question that the lens answers. */
-  readonly plan?: PlanQuestion;
+  readonly plan?: PlanLensQuestion;
   /** The maximum width of the title in columns. */
   readonly room: number;
 }
@@ -116,11 +116,14 @@ function topLens(
 }
 
 /** Returns the current lenses, or else those of the last text without a syntax error. */
-export function currentOrLastGoodLenses(document: OpenDocument, reading: Reading): readonly CodeLens[] {
+export function currentOrLastGoodLenses(
+  document: OpenDocument,
+  reading: DocumentAnalysis,
+): readonly CodeLens[] {
   return reading.lenses ?? (document.lastGood === undefined ? [] : lastGoodLenses(document.lastGood));
 }
 
-function lensDraftsOf(session: Session, document: OpenDocument, reading: Reading): LensDraft[] {
+function lensDraftsOf(session: Session, document: OpenDocument, reading: DocumentAnalysis): LensDraft[] {
   if (reading.kind === 'plan') {
     const hasTopology = clustersOfDocument(reading.analysis, document.path).length > 0;
     return hasTopology ? planLenses(document, reading) : designLenses(session, document, reading);

@@ -2,14 +2,18 @@
 import { asMap, find, printShare, translate } from '#core/base';
 import { commands } from '../../protocol/requests';
 import { toRange } from '../convert';
-import type { OpenDocument, Reading } from '../documents/document';
+import type { DocumentAnalysis, OpenDocument } from '../documents/document';
 import { lastAnswer, refreshCostLenses } from '../idle-answer';
 import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
 import type { LensDraft } from './lens-line';
 
 /** Returns the lenses with the most recently computed costs, so that no lens waits for a design search. */
-export function designLenses(session: Session, document: OpenDocument, reading: Reading): LensDraft[] {
+export function designLenses(
+  session: Session,
+  document: OpenDocument,
+  reading: DocumentAnalysis,
+): LensDraft[] {
   const { uri, file } = document;
   const command = { command: commands.design, arguments: [uri] };
   const root = asMap(file?.parsed.documents[0]?.root);

@@ -5,23 +5,23 @@ import { asMap, find, type Place } from '#core/base';
 import { type JudgedObjective, judgedObjectives, type Plan } from '#core/input';
 import { commands } from '../../protocol/requests';
 import { toRange } from '../convert';
-import type { OpenDocument, Reading } from '../documents/document';
+import type { DocumentAnalysis, OpenDocument } from '../documents/document';
 import { answerWhenIdle } from '../idle-answer';
 import type { Session } from '../session';
 import { clustersOfDocument } from '../work/document-clusters';
-import type { PlanQuestion } from '../work/plan';
+import type { PlanLensQuestion } from '../work/plan';
 import { fitTitle, type LensDraft } from './lens-line';
 
 /**
  * Returns the lenses of a plan without their titles, which `codeLens/resolve` adds. The lens above `workload` says
  * what the workload needs, and each objective has a lens with its verdict.
  */
-export function planLenses(document: OpenDocument, reading: Reading): LensDraft[] {
+export function planLenses(document: OpenDocument, reading: DocumentAnalysis): LensDraft[] {
   const [cluster] = clustersOfDocument(reading.analysis, document.path);
   const plan = cluster && reading.analysis.plans.get(cluster);
   const root = asMap(document.file?.parsed.documents[0]?.root);
   if (plan === undefined || root === undefined || cluster?.fragment === true) return [];
-  const lensAbove = (key: Place | undefined, question: PlanQuestion): LensDraft[] =>
+  const lensAbove = (key: Place | undefined, question: PlanLensQuestion): LensDraft[] =>
     key === undefined
       ? []
       : [
@@ -56,7 +56,7 @@ function objectivesIn({ objectives }: Plan): JudgedObjective[] {
 export async function planCommand(
   session: Session,
   document: OpenDocument,
-  { question, room }: { readonly question: PlanQuestion; readonly room: number },
+  { question, room }: { readonly question: PlanLensQuestion; readonly room: number },
   token: CancellationToken,
 ): Promise<Command | undefined> {
   const { analysis } = session.documents.read(document);

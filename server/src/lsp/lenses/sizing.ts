@@ -5,7 +5,7 @@ import { statusMarks } from '#core/model';
 import { ignoredValues, unreadFiles } from '#core/workspace';
 import { commands } from '../../protocol/requests';
 import { askArguments } from '../command-links';
-import type { OpenDocument, Reading } from '../documents/document';
+import type { DocumentAnalysis, OpenDocument } from '../documents/document';
 import { askOnce, inTurn } from '../idle-answer';
 import type { Session } from '../session';
 import { clustersWithSectionsIn } from '../work/document-clusters';
@@ -13,7 +13,7 @@ import type { PlacedRow } from '../work/sizing/size-rows';
 import { type LensRow, linesBetween } from './lens-rows';
 
 /** The figures belong to one reading, so they never describe an older text. */
-const rowsByReading = new WeakMap<Reading, readonly PlacedRow[]>();
+const rowsByReading = new WeakMap<DocumentAnalysis, readonly PlacedRow[]>();
 
 /**
  * Returns the sizing figures of the document's latest text. A client that can refresh its lenses first gets the quick
@@ -21,7 +21,7 @@ const rowsByReading = new WeakMap<Reading, readonly PlacedRow[]>();
  */
 export async function loadSizeRows(session: Session, document: OpenDocument): Promise<readonly PlacedRow[]> {
   // The text that could be read may lack nodes, so its sizes would be wrong.
-  const isDone = (reading: Reading) =>
+  const isDone = (reading: DocumentAnalysis) =>
     rowsByReading.has(reading) ||
     reading.hasSyntaxError ||
     clustersWithSectionsIn(reading.analysis, document.path).length === 0;
@@ -38,7 +38,11 @@ export async function loadSizeRows(session: Session, document: OpenDocument): Pr
   return rowsByReading.get(latest) ?? [];
 }
 
-async function completeRows(session: Session, document: OpenDocument, reading: Reading): Promise<void> {
+async function completeRows(
+  session: Session,
+  document: OpenDocument,
+  reading: DocumentAnalysis,
+): Promise<void> {
   const { rows } = (await askOnce(session, document, 'sizeRows', { isQuick: false })) ?? {};
   if (rows === undefined || JSON.stringify(rows) === JSON.stringify(rowsByReading.get(reading))) return;
   rowsByReading.set(reading, rows);
@@ -51,7 +55,7 @@ async function completeRows(session: Session, document: OpenDocument, reading: R
  * topic. The first lens of a row also carries the section's warning (`note`), which the client draws after the
  * section's key.
  */
-export function sizingLensRows(_: Session, { uri }: OpenDocument, reading: Reading): LensRow[] {
+export function sizingLensRows(_: Session, { uri }: OpenDocument, reading: DocumentAnalysis): LensRow[] {
   const { analysis } = reading;
   return (rowsByReading.get(reading) ?? []).flatMap(({ key, place, figures, note, ...row }) => {
     const cluster = analysis.clusters[row.cluster];

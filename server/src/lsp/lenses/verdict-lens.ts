@@ -5,7 +5,7 @@ import { sendStatus } from '../diagnostics/status';
 import type { OpenDocument } from '../documents/document';
 import { answerWhenIdle } from '../idle-answer';
 import type { Session } from '../session';
-import type { Verdict } from '../work/verdict';
+import type { ClusterVerdict } from '../work/verdict';
 import { fitTitle } from './lens-line';
 
 /**
@@ -26,7 +26,7 @@ export async function lensVerdict(
   document: OpenDocument,
   clusterIndex: number,
   token: CancellationToken,
-): Promise<Verdict | undefined> {
+): Promise<ClusterVerdict | undefined> {
   const { client, connection, documents, host, log } = session;
   const preliminary = await answerWhenIdle(session, document, 'verdict', { cluster: clusterIndex }, token);
   if (preliminary === undefined) return undefined;
@@ -59,7 +59,7 @@ const pairColumns = { worst: 43, both: 55 };
  * long to short. If there are two lenses, the worse verdict chooses first. `room` is the width of a lens that is alone.
  */
 export function fitVerdict(
-  verdict: Verdict,
+  verdict: ClusterVerdict,
   slot: VerdictSlot,
   room: number,
 ): { title: string; place: ReportPlace } {

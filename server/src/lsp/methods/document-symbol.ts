@@ -1,6 +1,6 @@
 import type { DocumentSymbol, DocumentSymbolParams, SymbolInformation } from 'vscode-languageserver';
 import { absolute, asMap, find, type LineIndex, type Place, sanitizeLine } from '#core/base';
-import { type Cluster, type Instance, isIn, type Section } from '#core/input';
+import { type Cluster, type FileSection, type Instance, isIn } from '#core/input';
 import { enclosingRange, toRange } from '../convert';
 import { SymbolKind } from '../protocol-values';
 import type { Session } from '../session';
@@ -66,7 +66,7 @@ function clusterSymbols(cluster: Cluster, path: string, lines: LineIndex): Docum
 
 /** Returns the symbol of a section. Instances that share one place, as on Kubernetes, become a single child. */
 function sectionSymbol(
-  section: Section,
+  section: FileSection,
   instanceGroups: readonly Instance[][],
   lines: LineIndex,
 ): DocumentSymbol {

@@ -4,7 +4,7 @@ import type { InlayHint } from 'vscode-languageserver';
 import { tr, translate } from '#core/base';
 import type { EditHintData } from '../../protocol/edit-hint';
 import { committedText } from '../documents/committed-text';
-import type { OpenDocument, Reading } from '../documents/document';
+import type { DocumentAnalysis, OpenDocument } from '../documents/document';
 import type { LastEdit } from '../documents/last-edit';
 import { languageOf, type Session } from '../session';
 import { clustersOfDocument } from '../work/document-clusters';
@@ -25,7 +25,7 @@ const hints = new LateHints();
 export async function editHintOf(
   session: Session,
   document: OpenDocument,
-  reading: Reading,
+  reading: DocumentAnalysis,
 ): Promise<readonly InlayHint[]> {
   if (!session.settings.of(document.uri).editHints || reading.hasSyntaxError) return [];
   if (clustersOfDocument(reading.analysis, document.path).length === 0) return [];

@@ -1,7 +1,7 @@
 /** Serves the inlay hints that a background job computes. */
 
 import type { InlayHint } from 'vscode-languageserver';
-import type { OpenDocument, Reading } from '../documents/document';
+import type { DocumentAnalysis, OpenDocument } from '../documents/document';
 import type { Session } from '../session';
 
 interface Search {
@@ -16,7 +16,7 @@ export function refreshHints({ client, connection }: Session): void {
 
 /** The hints of one kind. They belong to one reading, so they never describe an older text. */
 export class LateHints {
-  private readonly searches = new WeakMap<Reading, Search>();
+  private readonly searches = new WeakMap<DocumentAnalysis, Search>();
 
   /**
    * Calls `find` once for each reading and `key`. A client that can refresh its hints is answered at once, so that its old
@@ -24,7 +24,7 @@ export class LateHints {
    */
   async of(
     session: Session,
-    reading: Reading,
+    reading: DocumentAnalysis,
     key: string | undefined,
     find: () => Promise<readonly InlayHint[]>,
   ): Promise<readonly InlayHint[]> {

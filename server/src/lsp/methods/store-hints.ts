@@ -5,7 +5,7 @@ import { groupBy } from '#core/base';
 import { maxHintColumns } from '#core/commands';
 import { isIn } from '#core/input';
 import { toRange } from '../convert';
-import type { OpenDocument, Reading } from '../documents/document';
+import type { DocumentAnalysis, OpenDocument } from '../documents/document';
 import { fitTitle } from '../lenses/lens-line';
 import { languageOf, type Session } from '../session';
 import { hintAfter, LateHints } from './late-hints';
@@ -16,7 +16,7 @@ const hints = new LateHints();
 export async function storeHintsOf(
   session: Session,
   document: OpenDocument,
-  reading: Reading,
+  reading: DocumentAnalysis,
 ): Promise<readonly InlayHint[]> {
   const { clusters, lines, hasSyntaxError } = reading;
   if (hasSyntaxError || !clusters.some(({ running }) => running?.state.stores)) return [];

@@ -4,7 +4,7 @@ import { pastedIn } from '#core/commands';
 import { type EarlierImport, importedPaths } from '#core/generate';
 import type { Cluster } from '#core/input';
 import { isPlanName, planPath } from '#core/workspace';
-import type { ImportAnswer, ImportParams } from '../../protocol/import';
+import type { ImportParams, ImportResponse } from '../../protocol/import';
 import type { OpenDocument } from '../documents/document';
 import { resolveUri } from '../documents/neighbours';
 import { type Session, sessionLanguage } from '../session';
@@ -22,7 +22,7 @@ export async function importText(
   session: Session,
   { text, name, dateOrder, columns, force, quiet, into }: ImportParams,
   token: CancellationToken,
-): Promise<ImportAnswer | null> {
+): Promise<ImportResponse | null> {
   if (quiet === true && pastedIn({ path: 'pasted.yaml', text }) === undefined) return null;
   const language = sessionLanguage(session);
   const params = {

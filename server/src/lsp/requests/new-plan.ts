@@ -4,7 +4,7 @@ import { planDraft } from '#core/generate';
 import { type Cluster, isDescribedIn, withPlanKey } from '#core/input';
 import { planPath, unanswerable } from '#core/workspace';
 import type { NewPlanAnswer, NewPlanParams } from '../../protocol/requests';
-import type { OpenDocument, Reading } from '../documents/document';
+import type { DocumentAnalysis, OpenDocument } from '../documents/document';
 import { resolveUri } from '../documents/neighbours';
 import { languageOf, type Session } from '../session';
 
@@ -28,7 +28,7 @@ export function newPlan(session: Session, { uri, key }: NewPlanParams): NewPlanA
 }
 
 /** Returns a document's cluster and its plan file. `text` is undefined if the plan does not exist yet. */
-export function planFileOf(session: Session, document: OpenDocument, reading: Reading) {
+export function planFileOf(session: Session, document: OpenDocument, reading: DocumentAnalysis) {
   const cluster = firstPlannableCluster(reading);
   if (cluster === undefined) return undefined;
   // Prefer the path of the plan that the analysis found. If several manifests describe the cluster, it may be beside
@@ -42,7 +42,7 @@ export function planFileOf(session: Session, document: OpenDocument, reading: Re
     : { cluster, plan, topology, path, uri, text: knownTextAt(session, path) };
 }
 
-export type PlanFile = NonNullable<ReturnType<typeof planFileOf>>;
+export type NewPlanFile = NonNullable<ReturnType<typeof planFileOf>>;
 
 /** Returns the URI for a new plan at `path`, beside its topology. */
 export function planUriAt({ documents, relatedFiles }: Session, path: string): string | undefined {
@@ -60,7 +60,7 @@ export function uriBeside({ documents, relatedFiles }: Session, path: string): s
 }
 
 /** Returns the first cluster that can have a plan: one that is whole and can be modelled, unlike an unfilled template. */
-function firstPlannableCluster({ analysis, clusters }: Reading): Cluster | undefined {
+function firstPlannableCluster({ analysis, clusters }: DocumentAnalysis): Cluster | undefined {
   return clusters.find((cluster) => !cluster.fragment && unanswerable(cluster, analysis) === undefined);
 }
 

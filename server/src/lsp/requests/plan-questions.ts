@@ -14,11 +14,11 @@ import type {
   PlanUnchanged,
 } from '../../protocol/plan-questions';
 import { toRange } from '../convert';
-import type { OpenDocument, Reading } from '../documents/document';
+import type { DocumentAnalysis, OpenDocument } from '../documents/document';
 import { whyNotEditable } from '../documents/editable';
 import { messages as commonMessages } from '../messages';
 import { languageOf, type Session } from '../session';
-import { type PlanFile, planFileOf } from './new-plan';
+import { type NewPlanFile, planFileOf } from './new-plan';
 
 const messages = {
   broken: tr('{path} cannot be read as a plan file. Correct it first.'),
@@ -59,10 +59,12 @@ export function planStep(session: Session, { uri, answers = {}, keys }: PlanQues
  * plan's current text. If there is no plan yet, `before` is undefined and `text` is only a heading.
  */
 export function writablePlan(
-  file: PlanFile | undefined,
-  { clusters: [cluster], analysis }: Reading,
+  file: NewPlanFile | undefined,
+  { clusters: [cluster], analysis }: DocumentAnalysis,
   language: Language,
-): PlanUnchanged | { readonly file: PlanFile; readonly before: string | undefined; readonly text: string } {
+):
+  | PlanUnchanged
+  | { readonly file: NewPlanFile; readonly before: string | undefined; readonly text: string } {
   const format = formatIn(language);
   // If `file` is missing, the cause may be another file that could not be read and blocks all answers on the cluster.
   const refusal =
@@ -81,8 +83,8 @@ export function writablePlan(
 
 /** Returns the next question or the change for a plan file that has already been looked up. */
 export function nextPlanStep(
-  planFile: PlanFile | undefined,
-  reading: Reading,
+  planFile: NewPlanFile | undefined,
+  reading: DocumentAnalysis,
   { answers, keys, language }: Omit<AskOptions, 'text'>,
 ): PlanStep {
   const format = formatIn(language);
@@ -105,7 +107,11 @@ export function nextPlanStep(
 }
 
 /** Returns the plan keys that sizing still needs. Returns an empty list if the cluster cannot have a plan. */
-export function missingPlanKeys(session: Session, document: OpenDocument, reading: Reading): SizingKey[] {
+export function missingPlanKeys(
+  session: Session,
+  document: OpenDocument,
+  reading: DocumentAnalysis,
+): SizingKey[] {
   const file = planFileOf(session, document, reading);
   // A plan file that exists but cannot be read must be corrected first, so nothing is asked.
   if (file === undefined || (file.plan === undefined && isBrokenPlan(file.text ?? ''))) return [];

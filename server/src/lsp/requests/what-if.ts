@@ -15,7 +15,7 @@ import {
 } from '../../protocol/what-if';
 import { readAlternatives } from '../documents/alternatives';
 import { readBoughtVersion } from '../documents/deployed';
-import type { OpenDocument, Reading } from '../documents/document';
+import type { DocumentAnalysis, OpenDocument } from '../documents/document';
 import { fileHasSyntaxError } from '../documents/syntax-error';
 import { languageOf, type Session } from '../session';
 import type { Alternatives } from '../work/proposal/alternatives';
@@ -96,7 +96,7 @@ export async function whatIf(
   return (await keptAnswers.answer(reading, jobParams, compute)) ?? null;
 }
 
-function clusterIn({ clusters, analysis }: Reading, id: string | undefined): Cluster | undefined {
+function clusterIn({ clusters, analysis }: DocumentAnalysis, id: string | undefined): Cluster | undefined {
   return [...clusters, ...analysis.clusters].find((one) => id === undefined || clusterId(one) === id);
 }
 
@@ -125,7 +125,7 @@ export function validateTried(
  * been read.
  */
 export function validateWhatIf(
-  { analysis }: Reading,
+  { analysis }: DocumentAnalysis,
   cluster: Cluster | undefined,
   { edits: editLines = '', ...values }: WantedValues,
   language: Language,

@@ -7,12 +7,12 @@ import { clusterId } from '#core/input';
 import { proposalOf } from '#core/workspace';
 import type { ReportActionAnswer } from '../../protocol/report-action';
 import { deployedVersionOf } from './change';
-import type { PlanJobParams } from './proposal/purchase-plan';
+import type { PurchasePlanJobParams } from './proposal/purchase-plan';
 
 /** Returns the rule file, or undefined if the files lack the cluster. */
 export function* alertRules(
   analysis: Analysis,
-  { path, language, cluster: id, bought }: Omit<PlanJobParams, 'wanted' | 'shown'>,
+  { path, language, cluster: id, bought }: Omit<PurchasePlanJobParams, 'wanted' | 'shown'>,
 ): Generator<unknown, ReportActionAnswer | undefined> {
   const stated = analysis.clusters.find((one) => one.path === path && clusterId(one) === id);
   if (stated === undefined) return undefined;

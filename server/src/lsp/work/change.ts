@@ -3,7 +3,7 @@
  * the cluster in the editor (`wanted`).
  */
 
-import { type Phrase, phrasesOf } from '#core/answers';
+import { type DifferencePhrase, phrasesOf } from '#core/answers';
 import { render, rendered } from '#core/base';
 import type { Analysis } from '#core/check';
 import { type ChangeFiles, changing, type DeployedVersion, openProposal, priceTag } from '#core/commands';
@@ -39,7 +39,7 @@ export function* change(
 /** The texts that the lenses show for a change. */
 export interface ChangeLensTexts {
   /** One phrase for each difference, such as `+2 TiKV`. */
-  readonly phrases: readonly Phrase[];
+  readonly phrases: readonly DifferencePhrase[];
   /** The effects of the whole change, such as `+1,900 USD a month` and `lasts 9 months longer`. */
   readonly priceTag: readonly string[];
 }
@@ -80,7 +80,7 @@ function* compareSides(params: ChangeJobParams, day: string | undefined) {
   if (!opened.ok) return undefined;
   yield;
   const proposal = opened.result;
-  const phrases = rendered<Phrase[]>(phrasesOf(differenceIn(proposal)), language);
+  const phrases = rendered<DifferencePhrase[]>(phrasesOf(differenceIn(proposal)), language);
   return phrases.length === 0 ? undefined : { proposal, phrases };
 }
 

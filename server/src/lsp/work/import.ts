@@ -5,7 +5,7 @@ import type { Analysis } from '#core/check';
 import { importWarnings, updateImport, wholeFiles } from '#core/commands';
 import { type EarlierImport, importFiles } from '#core/generate';
 import { type InputFile, planPath, proposalOf, relativePath } from '#core/workspace';
-import type { ImportAnswer } from '../../protocol/import';
+import type { ImportResponse } from '../../protocol/import';
 import { historyReview } from '../../report/capacity/review';
 import { importPage, importTitle } from '../../report/import-page';
 
@@ -22,7 +22,7 @@ interface ImportJobParams {
 export function* importInto(
   analysis: Analysis,
   { path, ...params }: ImportJobParams & { readonly path: string },
-): Generator<unknown, ImportAnswer> {
+): Generator<unknown, ImportResponse> {
   const { earlier } = params;
   const cluster = analysis.clusters.find((one) => [one.path, planPath(one.path)].includes(path));
   yield;
@@ -38,7 +38,7 @@ export function* importInto(
 export function importAnswer(
   { file, earlier, isChosen, options }: ImportJobParams,
   hasReport = false,
-): ImportAnswer {
+): ImportResponse {
   const { language } = options;
   const addition = earlier && updateImport(earlier, [file], options);
   // Pasted text that does not belong to the earlier import (`isUnrelated`) is imported on its own.

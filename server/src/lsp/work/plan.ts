@@ -22,10 +22,10 @@ import { type LensAnswer, refusalLensAnswer } from './lens-answer';
 import { LruCache } from './lru-cache';
 
 /** The question of a plan's lens: what the workload needs, or whether an objective is met. */
-export type PlanQuestion = 'needs' | JudgedObjective;
+export type PlanLensQuestion = 'needs' | JudgedObjective;
 
 export interface PlanJobParams extends JobParams {
-  readonly question: PlanQuestion;
+  readonly question: PlanLensQuestion;
   /** The index of the cluster among the document's clusters. */
   readonly cluster: number;
 }

@@ -8,7 +8,7 @@ import type { ClusterReport, ReportData, SimulateResult } from '#core/model';
 import { fromRemarkedJson } from '#core/model';
 import { filesAbout, planPath, proposalOf } from '#core/workspace';
 import type { BrokenFile } from '../../protocol/report-page';
-import type { ReportTab, Shown } from '../../protocol/requests';
+import type { ReportTab, ShownSimulations } from '../../protocol/requests';
 import { failsParts } from '../../protocol/run-name';
 import type { ProposedReport } from '../../report/compare/version';
 import { reportPage } from '../../report/page';
@@ -31,7 +31,7 @@ export interface ReportJobParams extends JobParams {
   /** A second simulation to show for comparison, in the same form as `played`. */
   readonly compared?: string;
   /** The parameters with which these simulations were requested. The job plans a maintenance itself. */
-  readonly shown?: Shown;
+  readonly shown?: ShownSimulations;
   readonly tab?: ReportTab | undefined;
   /** The names of the open folds, if the other costly ones are to stay empty. */
   readonly folds?: readonly string[] | undefined;

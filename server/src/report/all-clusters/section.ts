@@ -7,8 +7,8 @@ import {
   asSentence,
   type Cell,
   composeScreen,
-  type Line,
   type Screen,
+  type ScreenLine,
   type Summary,
   type Table,
   toValue,
@@ -21,7 +21,7 @@ import { screenHeading, statementList } from '../screen/answer';
 import { figureRow } from '../screen/figures';
 import { firstScreen } from '../screen/first-screen';
 import { collapsedSection, collapsedSections } from '../screen/folds';
-import { stepTasks, type Task, taskList } from '../screen/tasks';
+import { stepTasks, type TodoItem, taskList } from '../screen/tasks';
 import { tableBlock } from '../screen/values';
 
 export const allClustersTitle = tr('All clusters');
@@ -65,7 +65,11 @@ export function allClustersScreen(result: OverviewResult, linkTo: ClusterLink, v
     return row && (linkTo(row, 'overview', row.label, 'cluster-name') ?? html`${row.label}`);
   };
   const tasks = stepTasks(all.todo, view).map(
-    (task, index): Task => ({ ...task, ...linkedTask(all.todo[index], result, linkTo, view), canWait: true }),
+    (task, index): TodoItem => ({
+      ...task,
+      ...linkedTask(all.todo[index], result, linkTo, view),
+      canWait: true,
+    }),
   );
   return firstScreen({
     heading: screenHeading(page, view),
@@ -78,11 +82,11 @@ export function allClustersScreen(result: OverviewResult, linkTo: ClusterLink, v
 
 /** Replaces the command of an action by a link to the tab with that command's answer. */
 function linkedTask(
-  line: Line | undefined,
+  line: ScreenLine | undefined,
   { clusters }: OverviewResult,
   linkTo: ClusterLink,
   { language }: View,
-): Partial<Task> | undefined {
+): Partial<TodoItem> | undefined {
   const row = clusters.find(({ name }) => line?.topic === `step:${line?.id}-${name}`);
   if (line === undefined || row === undefined) return undefined;
   const tab = tabOfAction[line.id] ?? 'overview';

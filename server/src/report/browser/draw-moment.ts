@@ -1,10 +1,10 @@
 /** This script writes one moment of a simulation into the page. The lists of a moment are in the order of the page. */
 
-import type { Moment, TableMoment } from '../course/moments';
+import type { CourseMoment, TableMoment } from '../course/moments';
 import { levelOf } from '../picture/levels';
 
 /** Shows a moment. Between two steps, the last event replaces the step's sentence, unless it would only flash by. */
-export function drawMoment(timeline: Element, moment: Moment, isPlaying: boolean): void {
+export function drawMoment(timeline: Element, moment: CourseMoment, isPlaying: boolean): void {
   const { tMs, step, isStep, stop, time, text, values, table } = moment;
   if (moment.cut) timeline.setAttribute('data-cut', moment.cut);
   else timeline.removeAttribute('data-cut');
@@ -31,7 +31,7 @@ export function drawMoment(timeline: Element, moment: Moment, isPlaying: boolean
 }
 
 /** Writes only what changes, because a picture can have hundreds of nodes. */
-function drawPicture(timeline: Element, { remarks, states, fills, cpu, deadLinks }: Moment): void {
+function drawPicture(timeline: Element, { remarks, states, fills, cpu, deadLinks }: CourseMoment): void {
   const write = (element: Element | null | undefined, text: string) => {
     if (element && element.textContent !== text) element.textContent = text;
   };

@@ -1,11 +1,11 @@
 /**
- * This script moves a simulation through time. The steps, the slider and the play button all choose one `Moment`, which
+ * This script moves a simulation through time. The steps, the slider and the play button all choose one `CourseMoment`, which
  * the table, the story, the drawing and the chart then show.
  */
 
 import { connectArrowKeys } from '../../protocol/arrow-keys';
 import { on, prepare } from '../../protocol/page-events';
-import type { Moment } from '../course/moments';
+import type { CourseMoment } from '../course/moments';
 import { drawMoment } from './draw-moment';
 
 /** How long *Play* stays at a step, and at a moment between two steps. */
@@ -14,8 +14,8 @@ const [stepMs, passingMs] = [2200, 70];
 interface Position {
   /** The JSON text of the moments. */
   readonly text: string;
-  readonly moments: readonly Moment[];
-  now: Moment;
+  readonly moments: readonly CourseMoment[];
+  now: CourseMoment;
   isPaused?: boolean;
 }
 
@@ -27,7 +27,7 @@ let pause: (() => void) | undefined;
 /** Connects the controls of all simulations. The document receives `regionwise-step` with the index of each step shown. */
 export function connectTimelines(): void {
   prepare('.timeline', open);
-  const choose = (control: Element, isWanted: (moment: Moment) => boolean) => {
+  const choose = (control: Element, isWanted: (moment: CourseMoment) => boolean) => {
     pause?.();
     const timeline = control.closest('.timeline');
     const moment = timeline && positions.get(timeline)?.moments.findLast(isWanted);
@@ -56,7 +56,7 @@ export function connectTimelines(): void {
 function open(timeline: HTMLElement): void {
   pause?.();
   const { moments: text = '[]', opening } = timeline.dataset;
-  const moments: readonly Moment[] = JSON.parse(text);
+  const moments: readonly CourseMoment[] = JSON.parse(text);
   const old = positions.get(timeline);
   const now = old?.text === text ? old.now : moments[Number(opening)];
   if (now === undefined) return;
@@ -77,7 +77,7 @@ export function announceStep(indexNow: () => number): void {
   else announce();
 }
 
-function show(timeline: Element, moment: Moment, isPlaying = false): void {
+function show(timeline: Element, moment: CourseMoment, isPlaying = false): void {
   const position = positions.get(timeline);
   if (position === undefined) return;
   const isNewStep = position.now.step !== moment.step;

@@ -26,13 +26,13 @@ const drawnReasons = ['cost', 'saving'];
  * What a part shows: the answer for the `files`, or for `tried` values. An `interim` answer is for the files too, but
  * lacks the plan, so the page takes it only in the place of a tried one.
  */
-export type Origin = 'files' | 'tried' | 'interim';
+export type AnswerBasis = 'files' | 'tried' | 'interim';
 
-export function statusPart(verdict: CapacityHeadline, { id }: View, origin: Origin): Markup {
+export function statusPart(verdict: CapacityHeadline, { id }: View, origin: AnswerBasis): Markup {
   return html`<div id="${id}-status" role="status" data-part="status"><div data-origin="${origin}">${verdictHeading(verdict, verdict.about)}</div></div>`;
 }
 
-export function figuresPart(figures: readonly KeyFigure<string>[], view: View, origin: Origin): Markup {
+export function figuresPart(figures: readonly KeyFigure<string>[], view: View, origin: AnswerBasis): Markup {
   return html`<div id="${view.id}-figures" data-part="result"><div data-origin="${origin}">${figureRow(figures, view)}</div></div>`;
 }
 

@@ -17,7 +17,7 @@ const labels = {
   otherFiles: tr('Other files'),
 };
 
-export interface Picture {
+export interface ChartView {
   /** The value of `PlanView.chart` that chooses it. */
   readonly key: string;
   readonly label: string;
@@ -30,15 +30,15 @@ const diskKey = 'tikv/disk-space';
 export const memoryKey = 'memory';
 
 /** Returns the pictures of an answer, in the order of their switch. */
-export function picturesOf(size: SizeResult, charts: readonly UseChart[], language: Language): Picture[] {
+export function picturesOf(size: SizeResult, charts: readonly UseChart[], language: Language): ChartView[] {
   const format = formatIn(language);
-  const ofChart = (chart: UseChart): Picture => ({
+  const ofChart = (chart: UseChart): ChartView => ({
     key: chartKey(chart),
     label: chartName(chart, language),
     chart,
     draw: () => (chartKey(chart) === diskKey && isFlat(chart) ? undefined : useChart(chart, language)),
   });
-  const ofBars = (key: string, label: Template | string, bars: Markup | undefined): Picture[] =>
+  const ofBars = (key: string, label: Template | string, bars: Markup | undefined): ChartView[] =>
     bars?.text ? [{ key, label: typeof label === 'string' ? label : format(label), draw: () => bars }] : [];
   const disks = charts.find((chart) => chartKey(chart) === diskKey);
   const barsOf = (resource: 'disk' | 'memory', ...components: Parameters<typeof tightestBudgetOf>[2][]) => {
@@ -68,10 +68,10 @@ export function picturesOf(size: SizeResult, charts: readonly UseChart[], langua
 
 /** Returns the picture for `wanted`, which is a key or a topic of the report. The default is that of the headline. */
 export function chosenPicture(
-  pictures: readonly Picture[],
+  pictures: readonly ChartView[],
   size: SizeResult,
   wanted: string | undefined,
-): Picture | undefined {
+): ChartView | undefined {
   const [busiest] = size.uses.filter(({ resource }) => resource === 'cpu').toSorted((a, b) => b.use - a.use);
   const topics = new Map([
     ['disks', diskKey],

@@ -8,7 +8,7 @@ import { fixButton } from '../findings';
 import { actionButton, type View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { assumptionsFold } from '../screen/answer';
-import { type Task, tasksOf } from '../screen/tasks';
+import { type TodoItem, tasksOf } from '../screen/tasks';
 
 const messages = {
   write: tr('Write this into the file'),
@@ -63,7 +63,7 @@ export function tasksAndAssumptions(
   size: SizeResult,
   { input, noSpare, file }: ClusterReport,
   view: View,
-): { readonly tasks: readonly Task[]; readonly assumptions: Markup | undefined } {
+): { readonly tasks: readonly TodoItem[]; readonly assumptions: Markup | undefined } {
   const { language } = view;
   const { statements, outcome, subject, settled } = tabSummary(size, input, view);
   const only = (...parts: readonly Statement['part'][]): Summary => ({
@@ -81,7 +81,7 @@ export function tasksAndAssumptions(
     ['state-analytics', actionButton(analytics, translate(messages.describe, language), view)],
   ]);
   const stepKeys = screen.todo.flatMap(({ step }) => step?.keys ?? []);
-  const tasks: Task[] = [
+  const tasks: TodoItem[] = [
     // An option may take the place of a step, so the steps have no numbers.
     ...tasksOf(screen, view).map((task) => ({
       ...task,

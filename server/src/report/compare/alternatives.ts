@@ -2,7 +2,7 @@
 
 import { fnv1a, formatIn, type Language, render, tr, trAs } from '#core/base';
 import type { ProposalPart } from '#core/commands';
-import { type Draft, valuesOf } from '../../protocol/draft';
+import { type ProposalDraft, valuesOf } from '../../protocol/draft';
 import { maxNameLength } from '../../protocol/what-if';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
@@ -31,7 +31,7 @@ export const alternativesStyle = `
 export interface AlternativeRow {
   readonly name: string;
   /** Undefined for a whole copy of the cluster, which has no edits to reopen. */
-  readonly draft?: Draft;
+  readonly draft?: ProposalDraft;
   readonly warnings: readonly string[];
 }
 

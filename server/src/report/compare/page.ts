@@ -13,7 +13,7 @@ import { wholePage } from '../page';
 import { firstScreen } from '../screen/first-screen';
 import { collapsedSection } from '../screen/folds';
 import { statusSign } from '../screen/heading';
-import { type Task, taskList } from '../screen/tasks';
+import { type TodoItem, taskList } from '../screen/tasks';
 import { pageStyle } from '../style';
 import { balanceStyle, balanceTable } from './balance';
 import { titleOfEdit } from './edit-words';
@@ -147,10 +147,14 @@ export function comparePage(comparison: Comparison, options: ComparePageOptions)
   const view = { id: 'compare', language, hrefOf: () => undefined };
   const problems = [
     ...compareTroubles(result, verdicts.length > 0 ? others : undefined).map(
-      ({ id, status = 'unknown', text }): Task => ({ id, sign: status, text: prose(render(text, language)) }),
+      ({ id, status = 'unknown', text }): TodoItem => ({
+        id,
+        sign: status,
+        text: prose(render(text, language)),
+      }),
     ),
     ...merged(({ caveats }) => caveats).map(
-      (text): Task => ({ id: 'caveat', sign: 'unknown', text: prose(text) }),
+      (text): TodoItem => ({ id: 'caveat', sign: 'unknown', text: prose(text) }),
     ),
   ];
   const title = format(messages.title, {

@@ -12,7 +12,7 @@ import {
   compareWaits,
   composeScreen,
   type FollowedRequest,
-  type Line,
+  type ScreenLine,
 } from '#core/present';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
@@ -160,9 +160,9 @@ function sortedStatements({ result, hasProposal, next }: DesignTab, language: La
     return [...also, ...todo, ...why, ...assumed].filter(({ id }) => !replacedIds.includes(id));
   };
   const first = linesOf('page');
-  const isCured = ({ edit }: Line) => next.some((one) => one.edit === edit);
+  const isCured = ({ edit }: ScreenLine) => next.some((one) => one.edit === edit);
   // The verdicts of today and of the alternatives belong to the table.
-  const isProblem = (line: Line) =>
+  const isProblem = (line: ScreenLine) =>
     isCured(line) ||
     (line.id !== 'trouble' &&
       line.id !== 'change-risk' &&
@@ -171,7 +171,8 @@ function sortedStatements({ result, hasProposal, next }: DesignTab, language: La
   const folded = [...first, ...linesOf('rest')]
     .filter((line) => !problems.includes(line))
     .map((line) => ({ ...line, text: withEditsInWords(line.text, language) }));
-  const isStep = ({ id }: Line) => hasProposal && /^(?:note-(?!assumption)|change-risk|no-change)/.test(id);
+  const isStep = ({ id }: ScreenLine) =>
+    hasProposal && /^(?:note-(?!assumption)|change-risk|no-change)/.test(id);
   return { problems, steps: folded.filter(isStep), others: folded.filter((line) => !isStep(line)) };
 }
 
@@ -190,7 +191,7 @@ function waitsFold(
   );
 }
 
-function stepsFold({ change }: ComparedOption, notes: readonly Line[], view: View): Markup {
+function stepsFold({ change }: ComparedOption, notes: readonly ScreenLine[], view: View): Markup {
   const format = formatIn(view.language);
   const count = change?.ok ? change.steps : 0;
   const title = format([messages.way, messages.oneStep][count] ?? messages.steps, { count });

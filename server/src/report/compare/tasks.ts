@@ -2,10 +2,10 @@
 
 import { formatIn, punctuation, render, tr } from '#core/base';
 import { busyLinkMessage, type ComparedOption, isBusyLink, troubleKindOf } from '#core/model';
-import { asSentence, fatalLoss, type Line, survivalHeadline, survivedLosses } from '#core/present';
+import { asSentence, fatalLoss, type ScreenLine, survivalHeadline, survivedLosses } from '#core/present';
 import { tabLink, type View } from '../links';
 import { html, type Markup, prose } from '../markup';
-import { type Task, worstTasksFirst } from '../screen/tasks';
+import { type TodoItem, worstTasksFirst } from '../screen/tasks';
 import { misfitsOf } from './alternatives';
 import type { DesignTab } from './design-tab';
 import { opensForm } from './edit-form';
@@ -32,14 +32,14 @@ const button = (attributes: Markup, label: string) =>
 export function designTasks(
   tab: DesignTab,
   shown: ComparedOption,
-  problems: readonly Line[],
+  problems: readonly ScreenLine[],
   view: View,
-): Task[] {
+): TodoItem[] {
   const { language } = view;
   const format = formatIn(language);
   const misfits = tab.parts.flatMap((part) =>
     misfitsOf([part], language).map(
-      (text): Task => ({
+      (text): TodoItem => ({
         id: 'misfit',
         sign: 'warning',
         text: html`<span role="alert">${prose(text)}</span>`,
@@ -48,7 +48,7 @@ export function designTasks(
     ),
   );
   const busyLinks = (tab.network?.traffic ?? []).filter(isBusyLink).map(
-    (one): Task => ({
+    (one): TodoItem => ({
       id: 'busy-link',
       sign: 'warning',
       text: prose(asSentence(render(busyLinkMessage(one), language), language)),
@@ -65,7 +65,7 @@ export function designTasks(
 }
 
 /** Says where the leaders should be. What that costs besides stands in the same row, because the button takes it on. */
-function leaderTask({ network }: DesignTab, view: View): Task[] {
+function leaderTask({ network }: DesignTab, view: View): TodoItem[] {
   if (!network?.advice) return [];
   const { language } = view;
   const { sentence, price, byHand, edit } = network.advice;
@@ -82,7 +82,11 @@ function leaderTask({ network }: DesignTab, view: View): Task[] {
   ];
 }
 
-function problemTask({ id, text, status, edit }: Line, { next }: DesignTab, { language }: View): Task {
+function problemTask(
+  { id, text, status, edit }: ScreenLine,
+  { next }: DesignTab,
+  { language }: View,
+): TodoItem {
   const cure = next.find((one) => one.edit === edit);
   return {
     id,
@@ -93,7 +97,7 @@ function problemTask({ id, text, status, edit }: Line, { next }: DesignTab, { la
 }
 
 /** Offers the next wider layout, if the loss of one city or of one zone stops the cluster. */
-function layoutTask({ choices, next }: DesignTab, shown: ComparedOption, { language }: View): Task[] {
+function layoutTask({ choices, next }: DesignTab, shown: ComparedOption, { language }: View): TodoItem[] {
   const format = formatIn(language);
   const fatal = fatalLoss(shown);
   const isOneSite = choices.zones.length < 3 && choices.layout === undefined;
@@ -117,7 +121,7 @@ function layoutTask({ choices, next }: DesignTab, shown: ComparedOption, { langu
 }
 
 /** Leads to the tab that has more on a problem. Without a proposal, the headline is only about survival. */
-function verdictTask({ result }: DesignTab, shown: ComparedOption, view: View): Task[] {
+function verdictTask({ result }: DesignTab, shown: ComparedOption, view: View): TodoItem[] {
   const { status, headline } = shown.outcome;
   const format = formatIn(view.language);
   const kind = troubleKindOf(shown);

@@ -20,8 +20,8 @@ import {
   zoneRemarkAt,
 } from '#core/present';
 import { nodeNumbersById } from '../choice';
-import { diskShares, type Shares } from '../curves';
-import { type NodeState, percentOf } from '../picture/appearance';
+import { diskShares, type ShareCurve } from '../curves';
+import { type NodeAppearance, percentOf } from '../picture/appearance';
 import { overloadedIdsAt, tidbCpuAt } from '../picture/cpu';
 import { axisPositionOf, timeLabel } from '../time-axis';
 
@@ -40,7 +40,7 @@ export interface TableMoment {
 type CutPhase = 'fresh' | 'settled';
 
 /** The state of the cluster at a step, or at a position of the slider. */
-export interface Moment {
+export interface CourseMoment {
   readonly tMs: number;
   /** The index of the last step so far. `isStep` is true at that step's own time. */
   readonly step: number;
@@ -57,7 +57,7 @@ export interface Moment {
   /** The value of each curve. */
   readonly values: readonly string[];
   /** The state of each instance and of S3, keyed by its number in the cluster's drawing. Healthy ones are omitted. */
-  readonly states: Readonly<Record<number, NodeState>>;
+  readonly states: Readonly<Record<number, NodeAppearance>>;
   /** How full the disk of each instance is, in per cent. The list is empty if no disk is known. */
   readonly fills: readonly (number | null)[];
   /** The use of TiDB's CPU in per cent, if it is known. */
@@ -78,10 +78,10 @@ const numbersOf = remembered(nodeNumbersById);
 export function momentAt(
   tMs: number,
   result: SimulateResult,
-  { stops, curves }: { readonly stops: readonly number[]; readonly curves: readonly Shares[] },
+  { stops, curves }: { readonly stops: readonly number[]; readonly curves: readonly ShareCurve[] },
   { picture, seen: realNodes = [] }: ClusterReport,
   language: Language,
-): Moment {
+): CourseMoment {
   const { events, steps, stores, absences, lowSpaceRatio } = result;
   const instances = instancesIn(picture.topology);
   const punctuationMarks = punctuation(language);
@@ -102,7 +102,7 @@ export function momentAt(
   });
   // The nodes at the ends of a cut link run as before, and those behind a partition run too.
   const ofNodes = absences.filter((absence) => !isOfNetwork(absence));
-  const idsByState: { state: NodeState; ids: ReadonlySet<string> }[] = [
+  const idsByState: { state: NodeAppearance; ids: ReadonlySet<string> }[] = [
     { state: 'failed', ids: idsIn(ofNodes, 'failed', tMs) },
     // A node that joins later is also outside before the first event.
     { state: 'outside', ids: idsIn(ofNodes, 'outside', Math.max(0, tMs)) },
@@ -117,7 +117,7 @@ export function momentAt(
   );
   idsByState.unshift({ state: 'failed', ids: stillDownIds });
   // A node gets the first state in `idsByState` that lists it. Otherwise it is `low` if its disk is low on space.
-  const states: Record<number, NodeState> = {};
+  const states: Record<number, NodeAppearance> = {};
   numbersOf(instances).forEach((index, id) => {
     const isLow = (diskShareById.get(id) ?? 0) >= (lowSpaceRatio ?? 1);
     const state = idsByState.find(({ ids }) => ids.has(id))?.state ?? (isLow ? 'low' : undefined);

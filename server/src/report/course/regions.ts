@@ -20,7 +20,7 @@ import { FailureButtons } from '../choice';
 import type { View } from '../links';
 import { html, type Markup } from '../markup';
 import { part } from '../picture/grid';
-import { isOfNetwork, type Moment } from './moments';
+import { type CourseMoment, isOfNetwork } from './moments';
 import { storyBlock } from './story';
 
 const cutOff = tr('cut off');
@@ -33,7 +33,7 @@ export const storesWidthsPx = [120, 200, 280, 360, 480, 640, 820];
 /** Returns the table at the moment `opening`, and the stories. Returns undefined if no Region is affected. */
 export function regionsBlock(
   result: SimulateResult,
-  { tMs, table: figures }: Moment,
+  { tMs, table: figures }: CourseMoment,
   cluster: ClusterReport,
   view: View,
 ): Markup | undefined {

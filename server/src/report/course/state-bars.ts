@@ -2,7 +2,7 @@
 
 import { formatIn, joinList, type Language, printShare, type Template, tr } from '#core/base';
 import { beforeMs, type SimulateResult } from '#core/model';
-import { missingCopies, type Shares } from '../curves';
+import { missingCopies, type ShareCurve } from '../curves';
 import { html, type Markup } from '../markup';
 
 const part = tr('{share} {state}');
@@ -89,6 +89,6 @@ export function stateBars(
   return { bars: splits.map(bar), legend: html`<p class="states">${format(title)} ${keys}</p>` };
 }
 
-function shareAt(shares: Shares, tMs: number): number {
+function shareAt(shares: ShareCurve, tMs: number): number {
   return shares.findLast((point) => point.tMs <= tMs)?.share ?? 0;
 }

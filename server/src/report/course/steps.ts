@@ -4,7 +4,7 @@ import { type Language, tr, translate } from '#core/base';
 import type { SimulateResult } from '#core/model';
 import { html, type Markup } from '../markup';
 import { isLinear, timeLabel, worstTime } from '../time-axis';
-import { cutPhaseAt, type Moment } from './moments';
+import { type CourseMoment, cutPhaseAt } from './moments';
 import { stateBars } from './state-bars';
 
 const messages = {
@@ -34,7 +34,7 @@ export function openingTime(result: SimulateResult): number {
 }
 
 /** Returns the row of steps and their sentences. The sentences lie on top of each other, so that nothing moves. */
-export function stepRow(result: SimulateResult, opening: Moment, language: Language): Markup {
+export function stepRow(result: SimulateResult, opening: CourseMoment, language: Language): Markup {
   const { bars = [], legend } = stateBars(result, language) ?? {};
   const isCurrent = (index: number) => String(index === opening.step);
   const buttons = result.steps.map(

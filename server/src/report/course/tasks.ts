@@ -2,12 +2,12 @@
 
 import { tr, translate } from '#core/base';
 import type { ClusterReport, SimulateResult } from '#core/model';
-import type { Line, Screen } from '#core/present';
+import type { Screen, ScreenLine } from '#core/present';
 import { commandBlocks } from '../command';
 import { mistakeButton } from '../findings';
 import type { View } from '../links';
 import { html, type Markup } from '../markup';
-import { type Task, taskList, tasksOf } from '../screen/tasks';
+import { type TodoItem, taskList, tasksOf } from '../screen/tasks';
 import { valueMarkup } from '../screen/values';
 
 const tryIt = tr('Try it');
@@ -28,8 +28,8 @@ export function simulationTasks(
   cluster: ClusterReport,
   view: View,
 ): Screens & { readonly tasks: Markup | undefined } {
-  const isCure = ({ step }: Line) => step?.edit !== undefined;
-  const isTask = ({ status, rank }: Line) => status !== undefined || rank === 'vital';
+  const isCure = ({ step }: ScreenLine) => step?.edit !== undefined;
+  const isTask = ({ status, rank }: ScreenLine) => status !== undefined || rank === 'vital';
   const cures = rest.todo.filter(isCure);
   // A cure takes the place of the line on replacing the nodes, whose steps are among the details.
   const todo = [...screen.todo.filter(({ id }) => id !== 'replacement' || cures.length === 0), ...cures];
@@ -49,7 +49,7 @@ export function simulationTasks(
 }
 
 /** Returns the button that simulates the same failure with a step's edit, or else the commands that do so. */
-function cureParts(step: Line['step'], { scenario }: SimulateResult, view: View): Partial<Task> {
+function cureParts(step: ScreenLine['step'], { scenario }: SimulateResult, view: View): Partial<TodoItem> {
   if (step?.edit === undefined) return {};
   // A scenario names its own files, so it cannot run on a proposal.
   if (view.hrefOf !== undefined || scenario !== undefined)
@@ -60,7 +60,7 @@ function cureParts(step: Line['step'], { scenario }: SimulateResult, view: View)
   };
 }
 
-function mistakeTasks({ mistake }: SimulateResult, cluster: ClusterReport, view: View): Task[] {
+function mistakeTasks({ mistake }: SimulateResult, cluster: ClusterReport, view: View): TodoItem[] {
   if (mistake === undefined) return [];
   const text = valueMarkup({ text: mistake.message, source: mistake }, view);
   return [{ id: 'mistake', sign: 'failed', text, button: mistakeButton(mistake, cluster, view) }];

@@ -23,13 +23,13 @@ import { cutLinksIn, reachesByZone } from '#core/present';
 import { lineChart, type Tick } from '../chart';
 import {
   allCurves,
-  type Curve,
+  type ChartCurve,
   curveName,
   diskShares,
   failedRequests,
   fullestDisk,
   hasVisibleChange,
-  type Shares,
+  type ShareCurve,
 } from '../curves';
 import { drawCluster } from '../drawing';
 import type { View } from '../links';
@@ -39,7 +39,7 @@ import { momentAppearance } from '../picture/moment';
 import { collapsedSection } from '../screen/folds';
 import { axisPositionOf, eventTicks, pointsOf, sliderStopsOf } from '../time-axis';
 import { writeCharts } from '../write-charts';
-import { isOfNetwork, type Moment, momentAt } from './moments';
+import { type CourseMoment, isOfNetwork, momentAt } from './moments';
 import { regionsBlock } from './regions';
 import { hasCourse, openingTime, stepRow } from './steps';
 
@@ -55,8 +55,8 @@ const foldTitles = {
   cluster: tr('The cluster'),
 };
 
-interface RunCurve extends Curve {
-  readonly shares: Shares;
+interface RunCurve extends ChartCurve {
+  readonly shares: ShareCurve;
   /** False for a constant curve, which would only flatten the others. The legend still shows its value. */
   readonly isDrawn: boolean;
   readonly isStepped: boolean;
@@ -136,7 +136,7 @@ function curvesOf(result: SimulateResult, { seen = [] }: ClusterReport): RunCurv
   // - the fullest disk, if the run tracks disk usage;
   // - the failed requests, if the run has a failure or does not track disk usage.
   const tracksDiskUse = result.writes !== undefined && hasKnownDisks(result);
-  const isMainCurve = ({ name }: Curve) =>
+  const isMainCurve = ({ name }: ChartCurve) =>
     name === fullestDisk.name
       ? tracksDiskUse
       : name === failedRequests.name && (!tracksDiskUse || result.failure !== '');
@@ -162,7 +162,7 @@ function curveChart(
   result: SimulateResult,
   curves: readonly RunCurve[],
   stops: readonly number[],
-  opening: Moment,
+  opening: CourseMoment,
   language: Language,
 ): Markup {
   const format = formatIn(language);
@@ -202,8 +202,8 @@ function curveChart(
 function drawing(
   { id, picture, survive }: ClusterReport,
   result: SimulateResult,
-  moments: readonly Moment[],
-  opening: Moment,
+  moments: readonly CourseMoment[],
+  opening: CourseMoment,
   view: View,
 ): Markup {
   const { cut, absences } = result;

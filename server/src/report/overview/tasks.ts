@@ -7,7 +7,7 @@ import { capacityView } from '../acts/views';
 import { mistakeButton, shortFixButton, worstFirst } from '../findings';
 import { actionButton, placeLink, tabLink, type View } from '../links';
 import { html, prose } from '../markup';
-import { type Task, tasksOf, worstTasksFirst } from '../screen/tasks';
+import { type TodoItem, tasksOf, worstTasksFirst } from '../screen/tasks';
 
 const messages = {
   failures: tr('See the failures'),
@@ -25,7 +25,7 @@ const messages = {
 const maxTasks = 3;
 
 /** Returns the tasks, the worst first. Each has a button that does it, or that opens the answer which says more. */
-export function overviewTasks(screen: Screen, cluster: ClusterReport, view: View): Task[] {
+export function overviewTasks(screen: Screen, cluster: ClusterReport, view: View): TodoItem[] {
   const own = tasksOf(screen, view).map((task) => ({
     ...task,
     sign: typeof task.sign === 'string' ? task.sign : screen.outcome.status,
@@ -38,11 +38,11 @@ export function overviewTasks(screen: Screen, cluster: ClusterReport, view: View
 }
 
 function buttonsOf(
-  { id, button, commands }: Task,
+  { id, button, commands }: TodoItem,
   screen: Screen,
   cluster: ClusterReport,
   view: View,
-): Partial<Omit<Task, 'sign'>> {
+): Partial<Omit<TodoItem, 'sign'>> {
   const { size, survive } = cluster;
   const label = (key: keyof typeof messages) => translate(messages[key], view.language);
   switch (id) {
@@ -81,7 +81,7 @@ function isGuessed({ todo: [action] }: Screen, { chips = [] }: ClusterReport): b
 }
 
 /** Returns the errors and warnings. The one whose fix prevents an outage comes first. */
-function findingTasks(cluster: ClusterReport, view: View): Task[] {
+function findingTasks(cluster: ClusterReport, view: View): TodoItem[] {
   const { file, otherFiles, mistake } = cluster;
   const tasks = worstFirst([file, ...otherFiles]).flatMap(({ path, finding }) => {
     const { severity, code, range, message, fixes } = finding;
@@ -90,7 +90,7 @@ function findingTasks(cluster: ClusterReport, view: View): Task[] {
     const line = formatIn(view.language)(messages.line, { line: range.start.line + 1 });
     const place = placeLink(path, range.start, view, path === file.path ? line : undefined);
     const [fix] = fixes;
-    const task: Task = {
+    const task: TodoItem = {
       id: isMistake ? 'mistake' : 'finding',
       sign: isMistake || severity === 'error' ? 'failed' : 'warning',
       text: html`${prose(message)} ${place}`,

@@ -15,7 +15,7 @@ import type { Markup } from '../markup';
 /** The states that a drawing shows. `low` means that the store runs but is low on space, so PD adds no data to it. */
 export const nodeStates = ['failed', 'cutOff', 'impaired', 'outside', 'low', 'overloaded'] as const;
 
-export type NodeState = (typeof nodeStates)[number];
+export type NodeAppearance = (typeof nodeStates)[number];
 
 /** The appearance of the instances in a drawing. */
 export interface DrawingAppearance {
@@ -27,9 +27,9 @@ export interface DrawingAppearance {
   readonly cpu?: number | undefined;
   /** True for a moment of a simulation, which outdates the waits and the places of the leaders. */
   readonly isSimulated?: true;
-  readonly stateOf?: (instance: TopologyInstance) => NodeState | undefined;
+  readonly stateOf?: (instance: TopologyInstance) => NodeAppearance | undefined;
   /** The states that the legend explains. */
-  readonly states?: readonly NodeState[];
+  readonly states?: readonly NodeAppearance[];
   /** Returns the notes that an instance's tooltip shows after its name. */
   readonly notesOf?: (instance: TopologyInstance) => readonly string[];
   /**
@@ -59,7 +59,7 @@ export interface DrawingAppearance {
   readonly reaches?: ReadonlyMap<TopologyNode, readonly SiteReach[]> | undefined;
   /** True if `buttonOf` has a button for the application. */
   readonly canPlaceApplication?: true;
-  readonly bucketState?: NodeState | undefined;
+  readonly bucketState?: NodeAppearance | undefined;
 }
 
 /** A text that names no node: a link or the application. */
@@ -86,7 +86,7 @@ export function percentOf(share: number): number {
 }
 
 /** Returns `low` for a disk that has reached PD's limit. */
-export function stateOfFill(share: number | undefined, { diskLimit }: Picture): NodeState | undefined {
+export function stateOfFill(share: number | undefined, { diskLimit }: Picture): NodeAppearance | undefined {
   return share !== undefined && share >= (diskLimit ?? 1) ? 'low' : undefined;
 }
 

@@ -12,7 +12,7 @@ import {
 } from '#core/model';
 import type { View } from '../links';
 import { html, type Markup } from '../markup';
-import { type DrawingAppearance, type NodeState, type PartButtons, percentOf } from './appearance';
+import { type DrawingAppearance, type NodeAppearance, type PartButtons, percentOf } from './appearance';
 import { levelOf } from './levels';
 import { linkLine, wire } from './link-line';
 import { type Context, label, part, zoneNodes } from './nodes';
@@ -58,7 +58,7 @@ export function drawPicture(
 function legend(limit: number | undefined, { picture, states = [], language }: Context): Markup[] {
   const format = formatIn(language);
   const isMany = picture.density === 'many';
-  const entry = (text: string, state?: NodeState) =>
+  const entry = (text: string, state?: NodeAppearance) =>
     html` <span class="key"><span class="store" data-state="${state}"></span> ${text}</span>`;
   return [
     ...(isMany

@@ -1,14 +1,14 @@
 /** Says how a moment of a simulation looks in the picture. `browser/draw-moment.ts` writes the other moments into it. */
 
 import { beforeMs, instancesIn, type Picture, type TopologyInstance } from '#core/model';
-import type { Moment } from '../course/moments';
+import type { CourseMoment } from '../course/moments';
 import { type DrawingAppearance, nodeStates } from './appearance';
 
 /** Returns the appearance at the moment `now`. `moments` are all that the page can show. */
 export function momentAppearance(
   picture: Picture,
-  now: Moment,
-  moments: readonly Moment[],
+  now: CourseMoment,
+  moments: readonly CourseMoment[],
 ): DrawingAppearance {
   const instances = instancesIn(picture.topology);
   const zones = picture.cities.flatMap((city) => city.zones);

@@ -1,7 +1,7 @@
 /** Gives the monthly bill today and at the end of the period. *Overview*, *Capacity* and the purchase request share it. */
 
 import { formatIn, type Language, sum, tr } from '#core/base';
-import type { Purchase, SizeResult } from '#core/model';
+import type { PurchaseLine, SizeResult } from '#core/model';
 import { horizonMonthsOf } from '#core/present';
 
 export interface BillCourse {
@@ -15,7 +15,7 @@ export interface BillCourse {
 export function billCourseOf(
   { billToday, costPerMonth }: SizeResult,
   added: number | null,
-  purchases: readonly Pick<Purchase, 'until' | 'costPerMonth'>[] = [],
+  purchases: readonly Pick<PurchaseLine, 'until' | 'costPerMonth'>[] = [],
 ): BillCourse | undefined {
   if (billToday === undefined || costPerMonth === null || added === null) return undefined;
   const givenBack = sum(purchases.map((one) => (one.until ? (one.costPerMonth ?? 0) : 0)));

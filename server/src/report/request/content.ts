@@ -21,7 +21,7 @@ import {
 } from '#core/base';
 import {
   formatOutcome,
-  type Purchase,
+  type PurchaseLine,
   type PurchasePlan,
   type Remedy,
   remarksOf,
@@ -98,15 +98,15 @@ const quotedRemarks = ['small-first-disk', 'little-memory'];
 const minQuotedUse = 0.01;
 
 /** A paragraph, a list, a table, or the arithmetic of an order. */
-export type Block = string | readonly string[] | Table | Section;
+export type RequestBlock = string | readonly string[] | Table | Section;
 
 export interface PurchaseRequest {
   readonly title: string;
   /** What to buy, by when and for how much. */
   readonly lead: string;
   /** The table of the purchases, and the bill. */
-  readonly order: readonly Block[];
-  readonly sections: readonly { readonly heading: string; readonly blocks: readonly Block[] }[];
+  readonly order: readonly RequestBlock[];
+  readonly sections: readonly { readonly heading: string; readonly blocks: readonly RequestBlock[] }[];
 }
 
 type Ordered = Pick<PurchasePlan, 'deployed' | 'remedy'>;
@@ -140,9 +140,9 @@ export function requestOf(
   if (size.unread !== undefined) return { ...head, order: [], sections: [] };
   const prose = (...sentences: readonly (string | false | undefined)[]) =>
     sentences.filter(Boolean).join(punctuation(language).sentence);
-  const filled = (...blocks: readonly (Block | undefined)[]) =>
+  const filled = (...blocks: readonly (RequestBlock | undefined)[]) =>
     blocks.flatMap((block) => (block === undefined || block === '' ? [] : [block]));
-  const section = (heading: Template, ...blocks: readonly (Block | undefined)[]) =>
+  const section = (heading: Template, ...blocks: readonly (RequestBlock | undefined)[]) =>
     filled(...blocks).length > 0 ? [{ heading: format(heading), blocks: filled(...blocks) }] : [];
   const alternatives = shownRemedies(size)
     .filter((other) => other !== remedy)
@@ -336,7 +336,7 @@ function nodeItem({ component, each, machineType }: SizeResult['needs'][number],
 }
 
 /** Returns the purchases of the remedy. Without one, they are the nodes that `size` orders. */
-export function purchasesIn({ deployed, remedy }: Ordered, language: Language): readonly Purchase[] {
+export function purchasesIn({ deployed, remedy }: Ordered, language: Language): readonly PurchaseLine[] {
   if (remedy !== undefined) return remedy.purchases;
   return deployed.additions.flatMap((addition) => {
     const { component, more: count } = addition;
@@ -349,7 +349,7 @@ export function purchasesIn({ deployed, remedy }: Ordered, language: Language): 
 
 /** Returns the table of the orders, with the hardware and the locations that a buyer needs. */
 function purchaseTable(
-  purchases: readonly Purchase[],
+  purchases: readonly PurchaseLine[],
   size: SizeResult,
   language: Language,
 ): Table | undefined {

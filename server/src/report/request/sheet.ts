@@ -13,7 +13,7 @@ import { figureRow } from '../screen/figures';
 import { firstScreen } from '../screen/first-screen';
 import { reasonBlocks } from '../screen/folds';
 import { verdictHeading } from '../screen/heading';
-import { type Block, requestOf } from './content';
+import { type RequestBlock, requestOf } from './content';
 
 /** A request with more characters than this is printed smaller, so that it still fits on one sheet. */
 const maxUsualLength = 2800;
@@ -30,7 +30,7 @@ export function requestSheet(
 ): Markup {
   const { title, lead, order, sections } = requestOf(plan, language);
   // The texts are not formatted, because they may quote the name of an event. The sums behind each row would not fit.
-  const markupOf = (block: Block) => {
+  const markupOf = (block: RequestBlock) => {
     if (typeof block === 'string') return html`<p>${block}</p>`;
     if ('columns' in block) return planTable(block);
     return 'title' in block

@@ -4,9 +4,9 @@ import { formatIn, punctuation, tr, translate } from '#core/base';
 import { assumesId } from '#core/model';
 import {
   composeScreen,
-  type Line,
   markedText,
   type Screen,
+  type ScreenLine,
   type Section,
   type Summary,
   type TitledPart,
@@ -74,7 +74,7 @@ export function answerFolds(screen: Screen, rest: Screen, view: View): (Markup |
 
 /** Returns the fold with the buttons that correct an assumption, and the sentences on all assumptions. */
 export function assumptionsFold(
-  lines: readonly Line[],
+  lines: readonly ScreenLine[],
   sections: readonly Section[],
   view: View,
 ): Markup | undefined {
@@ -93,8 +93,12 @@ export function assumptionsFold(
 }
 
 /** Returns statements as a list, or undefined if there are none. */
-export function statementList(lines: readonly Line[], part: TitledPart, view: View): Markup | undefined {
-  const item = (line: Line) =>
+export function statementList(
+  lines: readonly ScreenLine[],
+  part: TitledPart,
+  view: View,
+): Markup | undefined {
+  const item = (line: ScreenLine) =>
     html`<li>${valueMarkup({ ...line, text: markedText(line, part) }, view)}${line.table && tableBlock(line.table, view)}</li>`;
   return lines.length === 0 ? undefined : html`<ul class="notes" data-part="${part}">${lines.map(item)}</ul>`;
 }

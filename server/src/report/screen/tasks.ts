@@ -2,7 +2,7 @@
 
 import { formatIn, tr, translate } from '#core/base';
 import { type OutcomeStatus, statusMarks } from '#core/model';
-import { type Line, type Screen, stepNumbers } from '#core/present';
+import { type Screen, type ScreenLine, stepNumbers } from '#core/present';
 import { askStepButton } from '../acts/chips';
 import { commandBlocks, commandButton, setupBlock } from '../command';
 import type { View } from '../links';
@@ -18,7 +18,7 @@ const messages = {
 /** This many rows leave room for the folds on a laptop. */
 const maxRows = 3;
 
-export interface Task {
+export interface TodoItem {
   /** Says which kind of task this is, in every language. */
   readonly id: string;
   /** The number of a step, or the mark of a problem. */
@@ -34,9 +34,9 @@ export interface Task {
 }
 
 /** Returns the list, or undefined if it is empty. Its `title` is for screen readers. */
-export function taskList(tasks: readonly Task[], view: View, title?: string): Markup | undefined {
+export function taskList(tasks: readonly TodoItem[], view: View, title?: string): Markup | undefined {
   const { language } = view;
-  const row = ({ id, sign, text, button, commands, below }: Task, index: number) => {
+  const row = ({ id, sign, text, button, commands, below }: TodoItem, index: number) => {
     const mark =
       typeof sign === 'string'
         ? html`<b class="value ${sign}">${statusMarks[sign]}</b>`
@@ -57,13 +57,13 @@ export function taskList(tasks: readonly Task[], view: View, title?: string): Ma
 }
 
 /** Returns the problems in the order of a screen: faults, then risks, then what is unknown. */
-export function worstTasksFirst(tasks: readonly Task[]): Task[] {
-  const order: readonly Task['sign'][] = ['failed', 'warning', 'unknown', undefined, 'ok'];
+export function worstTasksFirst(tasks: readonly TodoItem[]): TodoItem[] {
+  const order: readonly TodoItem['sign'][] = ['failed', 'warning', 'unknown', undefined, 'ok'];
   return tasks.toSorted((a, b) => order.indexOf(a.sign) - order.indexOf(b.sign));
 }
 
 /** Returns the actions of a screen in their order, then its other problems, then the guesses that decide its mark. */
-export function tasksOf({ todo, also, assumed }: Screen, view: View): Task[] {
+export function tasksOf({ todo, also, assumed }: Screen, view: View): TodoItem[] {
   const guesses = assumed.filter(({ rank }) => rank === 'vital');
   // The steps keep their order, so none waits that comes before a vital step or a cure.
   const lastDue = todo.findLastIndex(({ rank, step }) => rank === 'vital' || step?.edit !== undefined);
@@ -78,12 +78,12 @@ export function tasksOf({ todo, also, assumed }: Screen, view: View): Task[] {
 }
 
 /** Returns the actions of a screen, with their numbers. */
-export function stepTasks(todo: readonly Line[], view: View): Task[] {
+export function stepTasks(todo: readonly ScreenLine[], view: View): TodoItem[] {
   const numbers = stepNumbers(todo);
   return todo.map((line, index) => lineTask(line, numbers[index], view));
 }
 
-function lineTask(line: Line, sign: Task['sign'], view: View): Task {
+function lineTask(line: ScreenLine, sign: TodoItem['sign'], view: View): TodoItem {
   return {
     id: line.id,
     sign,
@@ -95,9 +95,9 @@ function lineTask(line: Line, sign: Task['sign'], view: View): Task {
 
 /** Returns the buttons and the shell commands of a step. `keys` are the keys of the plan file to fill in. */
 function stepParts(
-  { setup = [], commands, keys = [] }: NonNullable<Line['step']>,
+  { setup = [], commands, keys = [] }: NonNullable<ScreenLine['step']>,
   view: View,
-): Pick<Task, 'button' | 'commands'> {
+): Pick<TodoItem, 'button' | 'commands'> {
   // In an editor, where `hrefOf` is undefined, buttons replace the `regionwise` commands. It cannot ask a PD.
   const own = view.hrefOf === undefined ? commands.filter((one) => /^regionwise (?!why --pd)/.test(one)) : [];
   const shell = commands.filter((one) => !own.includes(one));

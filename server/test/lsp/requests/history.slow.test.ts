@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import type { WorkspaceEdit } from 'vscode-languageserver';
 import { addDays } from '#core/base/units/day';
-import { type ImportAnswer, type ImportParams, reviewSlot } from '#server/protocol/import';
+import { type ImportParams, type ImportResponse, reviewSlot } from '#server/protocol/import';
 import { today } from '#server/today';
 import { topologyText } from '../../cli/command';
 import { textOf } from '../../report/fixture';
@@ -48,7 +48,7 @@ describe('language server: the quarterly review', () => {
   after(() => client.stop());
 
   const read = (params: Partial<ImportParams> = {}) =>
-    client.request<ImportAnswer>('regionwise/import', {
+    client.request<ImportResponse>('regionwise/import', {
       text: exported,
       name: 'Store size-data.csv',
       into: uri,

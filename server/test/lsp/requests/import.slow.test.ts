@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import type { ImportAnswer } from '#server/protocol/import';
+import type { ImportResponse } from '#server/protocol/import';
 import { display, stores } from '../../pasted';
 import { textOf } from '../../report/fixture';
 import { LanguageClient } from '../language-client';
@@ -10,7 +10,7 @@ describe('language server: a second import', () => {
   let client: LanguageClient;
 
   const paste = async (text: string, into?: string) => {
-    const answer = await client.request<ImportAnswer>('regionwise/import', { text, into });
+    const answer = await client.request<ImportResponse>('regionwise/import', { text, into });
     assert.ok('files' in answer, JSON.stringify(answer));
     return answer;
   };

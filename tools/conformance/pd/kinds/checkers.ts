@@ -1,5 +1,5 @@
 /** The checkers of one Region: every outcome that PD could come to, and the fit that it started from. */
-import type { CheckResult } from '#core/engines/placement/checker/check-result';
+import type { CheckerResult } from '#core/engines/placement/checker/check-result';
 import { checkJointState } from '#core/engines/placement/checker/joint-state-checker';
 import { checkLearners } from '#core/engines/placement/checker/learner-checker';
 import { checkMerge } from '#core/engines/placement/checker/merge-checker';
@@ -21,7 +21,7 @@ type CheckerFunction = (
   region: Region,
   choose: Choose,
   testCase: PdCase,
-) => CheckResult | readonly Operator[];
+) => CheckerResult | readonly Operator[];
 
 function judged(check: CheckerFunction): Judge {
   return (testCase) => {

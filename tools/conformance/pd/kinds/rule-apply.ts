@@ -1,4 +1,4 @@
-import type { Rule } from '#core/engines/placement/model/rule';
+import type { PdRule } from '#core/engines/placement/model/rule';
 import { rulesThatApply } from '#core/engines/placement/rules/order';
 import { type RuleList, ruleList } from '#core/engines/placement/rules/rule-list';
 import type { Json, JsonObject, PdCase } from '../case';
@@ -27,7 +27,7 @@ export function rangesOf(list: RuleList): Json {
   }));
 }
 
-export function keysOf(rules: readonly Rule[]): readonly (readonly [string, string])[] {
+export function keysOf(rules: readonly PdRule[]): readonly (readonly [string, string])[] {
   return rules.map(({ groupId, id }) => [groupId, id]);
 }
 

@@ -1,6 +1,6 @@
 /** Rules as PD takes or refuses them: one alone, or a change of the whole set. */
 
-import type { Rule } from '#core/engines/placement/model/rule';
+import type { PdRule } from '#core/engines/placement/model/rule';
 import { blankStore } from '#core/engines/placement/model/store';
 import {
   type BatchStep,
@@ -11,7 +11,11 @@ import {
 import { compareRules } from '#core/engines/placement/rules/order';
 import type { RuleResult } from '#core/engines/placement/rules/rule-error';
 import { type RuleSet, ruleSet } from '#core/engines/placement/rules/rule-set';
-import { type RuleContext, type RuleDraft, validateRule } from '#core/engines/placement/rules/validate';
+import {
+  type RuleDraft,
+  type RuleValidationContext,
+  validateRule,
+} from '#core/engines/placement/rules/validate';
 import type { GroupJson, Json, JsonObject, PdCase, RuleJson } from '../case';
 import { compare, type Judge, type Verdict } from '../judge';
 import { loadGroups, loadRule, storesOf } from '../load';
@@ -92,7 +96,7 @@ export const ruleConfig: Judge = (testCase) => {
 
 type Reading = (rule: RuleJson) => RuleJson;
 
-function playChange(testCase: RuleCase, read: Reading, stores: RuleContext['stores']): Verdict {
+function playChange(testCase: RuleCase, read: Reading, stores: RuleValidationContext['stores']): Verdict {
   const { before, keyType, maxReplicas } = testCase;
   const expected = testCase.expect as JsonObject;
   const result = changed(
@@ -110,7 +114,11 @@ function playChange(testCase: RuleCase, read: Reading, stores: RuleContext['stor
   return compare(expected, { after, ranges: rangesOf(list) }, ['after', 'ranges']);
 }
 
-function changed(before: RuleCase['before'], change: RuleChange, context: RuleContext): RuleResult<RuleSet> {
+function changed(
+  before: RuleCase['before'],
+  change: RuleChange,
+  context: RuleValidationContext,
+): RuleResult<RuleSet> {
   const rules = before.rules ?? [];
   const groups = loadGroups(before.groups ?? [], rules);
   const set = ruleSet(rules.map(loadRule), [...groups.values()]);
@@ -162,7 +170,7 @@ function bundle(json: BundleJson, draft: Draft): RuleBundle {
   return { id, index, override, rules: (rules ?? []).map(draft) };
 }
 
-function ruleJson(rule: Rule, groups: readonly { id: string; index: number; override: boolean }[]): Json {
+function ruleJson(rule: PdRule, groups: readonly { id: string; index: number; override: boolean }[]): Json {
   const own = groups.find(({ id }) => id === rule.groupId);
   const isNotable = own !== undefined && (own.index !== 0 || own.override);
   return {

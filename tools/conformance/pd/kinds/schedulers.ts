@@ -7,7 +7,7 @@ import { balanceLeader } from '#core/engines/placement/schedulers/balance-leader
 import { balanceRegion } from '#core/engines/placement/schedulers/balance-region';
 import { evictLeader } from '#core/engines/placement/schedulers/evict-leader';
 import { RegionIndex } from '#core/engines/placement/schedulers/region-index';
-import { allKeys, type Scheduling, searchAll } from '#core/engines/placement/schedulers/scheduling';
+import { allKeys, type SchedulerRound, searchAll } from '#core/engines/placement/schedulers/scheduling';
 import type { Json, JsonObject, PdCase, RegionJson } from '../case';
 import { different, type Judge, mayRepeatFirst, same, type Verdict } from '../judge';
 import { loadRegion, loadView } from '../load';
@@ -39,7 +39,7 @@ interface InfluenceJson {
   readonly regionSize: number;
 }
 
-type Round = (scheduling: Scheduling, config: SchedulerConfig) => readonly Operator[];
+type Round = (scheduling: SchedulerRound, config: SchedulerConfig) => readonly Operator[];
 
 const rounds: Readonly<Record<string, Round>> = {
   balanceLeaderScheduler: (scheduling, { batch }) => balanceLeader(scheduling, batch ?? 4),

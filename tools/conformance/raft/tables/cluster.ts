@@ -1,11 +1,11 @@
 /** Nodes whose disks are instantaneous, and a network between them with faults. */
 import { createNode } from '#core/engines/raft/create';
-import { type Entry, noEntries } from '#core/engines/raft/log/entry';
+import { type LogEntry, noEntries } from '#core/engines/raft/log/entry';
 import { MemoryStorage } from '#core/engines/raft/log/memory-storage';
 import type { HardState } from '#core/engines/raft/log/storage';
-import { type Message, type MessageType, newMessage } from '#core/engines/raft/message';
+import { type MessageType, newMessage, type RaftMessage } from '#core/engines/raft/message';
 import type { RaftNode } from '#core/engines/raft/node';
-import { etcdSettings, type Settings } from '#core/engines/raft/settings';
+import { etcdSettings, type RaftSettings } from '#core/engines/raft/settings';
 import { step, stepTrusted } from '#core/engines/raft/step';
 import { messageTypeName } from '../describe';
 
@@ -13,10 +13,10 @@ export interface NewNode {
   readonly id: number;
   readonly voters: readonly number[];
   readonly learners?: readonly number[];
-  readonly entries?: readonly Entry[];
+  readonly entries?: readonly LogEntry[];
   readonly hardState?: HardState;
   readonly applied?: number;
-  readonly settings?: Partial<Settings>;
+  readonly settings?: Partial<RaftSettings>;
 }
 
 /** Ticks 10 and 1, unlimited sizes; the election timeout is the longest there is, so that no node is surprised by it. */
@@ -25,18 +25,23 @@ export function newNode({ id, voters, learners = [], entries = noEntries, ...res
   const storage = new MemoryStorage(confState);
   storage.append(entries);
   if (rest.hardState !== undefined) storage.saveHardState(rest.hardState);
-  const settings: Settings = { ...etcdSettings, random: (bound) => bound - 1, ...rest.settings };
+  const settings: RaftSettings = { ...etcdSettings, random: (bound) => bound - 1, ...rest.settings };
   return createNode({ id, settings, storage, applied: rest.applied ?? 0 });
 }
 
 /** A message with some fields set. */
-export function messageWith(type: MessageType, from: number, to: number, fields: Partial<Message>): Message {
+export function messageWith(
+  type: MessageType,
+  from: number,
+  to: number,
+  fields: Partial<RaftMessage>,
+): RaftMessage {
   return { ...newMessage(type, to), from, ...fields };
 }
 
 /** What leaves the node for others; what it tells itself is stepped at once, as if everything were durable. */
-export function drain(node: RaftNode): Message[] {
-  const leaving: Message[] = [];
+export function drain(node: RaftNode): RaftMessage[] {
+  const leaving: RaftMessage[] = [];
   for (let { outbox } = node; outbox !== null; outbox = node.outbox) {
     node.outbox = null;
     for (const message of [...outbox.messages, ...outbox.afterAppend]) {
@@ -74,10 +79,10 @@ export class Cluster {
   }
 
   settle(): void {
-    let under: Message[] = [];
+    let under: RaftMessage[] = [];
     for (const node of this.nodes.values()) under.push(...drain(node));
     while (under.length > 0) {
-      const next: Message[] = [];
+      const next: RaftMessage[] = [];
       for (const message of under) {
         const receiver = this.nodes.get(message.to);
         if (receiver === undefined || this.isLost(message)) continue;
@@ -88,7 +93,7 @@ export class Cluster {
     }
   }
 
-  private isLost({ from, to, type }: Message): boolean {
+  private isLost({ from, to, type }: RaftMessage): boolean {
     return (
       this.isolated.has(from) ||
       this.isolated.has(to) ||

@@ -1,6 +1,6 @@
 /** Tables about elections in small clusters. */
 import { propose } from '#core/engines/raft/commands';
-import { Role } from '#core/engines/raft/role';
+import { RaftRole } from '#core/engines/raft/role';
 import { campaign } from '#core/engines/raft/tick';
 import { Cluster, newNode } from './cluster';
 import { logOfTerms, outcome, range, type Tables } from './table';
@@ -20,7 +20,7 @@ function campaignOf(cluster: Cluster, id: number): void {
 
 function summary(cluster: Cluster, id: number) {
   const { role, term, log } = cluster.node(id);
-  return [Role[role], term, log.lastIndex];
+  return [RaftRole[role], term, log.lastIndex];
 }
 
 export const clusterTables: Tables = {
@@ -42,14 +42,14 @@ export const clusterTables: Tables = {
     );
     const cluster = new Cluster(nodes);
     campaignOf(cluster, row.candidate);
-    return outcome(row.expect, Role[cluster.node(row.candidate).role]);
+    return outcome(row.expect, RaftRole[cluster.node(row.candidate).role]);
   },
 
   leader_election: (row: { nodes: string[]; preVote: boolean; expectState: string; expectTerm: number }) => {
     const cluster = clusterOf(row.nodes, row.preVote);
     campaignOf(cluster, 1);
     const { role, term } = cluster.node(1);
-    return outcome([row.expectState, row.expectTerm], [Role[role], term]);
+    return outcome([row.expectState, row.expectTerm], [RaftRole[role], term]);
   },
 
   stale_candidate: (row: { logs: number[][]; preVote: boolean; expectState: string; expectTerm: number }) => {
@@ -68,7 +68,7 @@ export const clusterTables: Tables = {
     const cluster = new Cluster(nodes);
     campaignOf(cluster, 1);
     const { role, term } = cluster.node(1);
-    return outcome([row.expectState, row.expectTerm], [Role[role], term]);
+    return outcome([row.expectState, row.expectTerm], [RaftRole[role], term]);
   },
 
   proposal_needs_quorum: (row: { nodes: string[]; expect: boolean }) => {
@@ -90,7 +90,7 @@ export const clusterTables: Tables = {
     cluster.cut(1, 3);
     campaignOf(cluster, 1);
     campaignOf(cluster, 3);
-    const middle = Object.keys(row.expectMid).map((id) => [id, Role[cluster.node(Number(id)).role]]);
+    const middle = Object.keys(row.expectMid).map((id) => [id, RaftRole[cluster.node(Number(id)).role]]);
     cluster.heal();
     campaignOf(cluster, 3);
     const end = Object.keys(row.expectEnd).map((id) => [id, summary(cluster, Number(id))]);

@@ -2,10 +2,10 @@
 
 import { propose, sendHeartbeats } from '#core/engines/raft/commands';
 import { maybeCommit } from '#core/engines/raft/commit';
-import { type Message, MessageType, none } from '#core/engines/raft/message';
+import { MessageType, none, type RaftMessage } from '#core/engines/raft/message';
 import { Leadership, type RaftNode } from '#core/engines/raft/node';
 import { receiveAppend, receiveHeartbeat } from '#core/engines/raft/receive';
-import { Role } from '#core/engines/raft/role';
+import { RaftRole } from '#core/engines/raft/role';
 import {
   becomeCandidate,
   becomeFollower,
@@ -18,7 +18,7 @@ import { ProgressState } from '#core/engines/raft/tracker/progress';
 import { drain, messageWith, newNode } from './cluster';
 import { entriesOf, logOfTerms, type Outcome, outcome, type Pair, range, type Tables } from './table';
 
-type RoleName = keyof typeof Role;
+type RoleName = keyof typeof RaftRole;
 
 /** Brings a fresh follower into a role the way that nodes go. */
 function become(node: RaftNode, role: RoleName): void {
@@ -63,12 +63,12 @@ function fieldsOf({
   index = 0,
   commit = 0,
   entries = [],
-}: MessageRow): Partial<Message> {
+}: MessageRow): Partial<RaftMessage> {
   return { term, logTerm, index, commit, entries: entriesOf(entries) };
 }
 
 /** The only answer, if there is one. */
-function answerOf(node: RaftNode): Message | undefined {
+function answerOf(node: RaftNode): RaftMessage | undefined {
   const answers = drain(node);
   return answers.length === 1 ? answers[0] : undefined;
 }
@@ -85,7 +85,7 @@ interface VoteRow {
 
 function vote(row: VoteRow, setup: LogSetup): Outcome {
   const node = nodeOf(setup);
-  node.role = Role[row.state];
+  node.role = RaftRole[row.state];
   node.vote = row.vote;
   node.term = row.term;
   const { term, logTerm, index } = row;
@@ -140,7 +140,7 @@ export const nodeTables: Tables = {
     expectLead: number;
   }) => {
     const node = newNode({ id: 1, voters: [1] });
-    node.role = Role[row.from];
+    node.role = RaftRole[row.from];
     const change = {
       Follower: () => becomeFollower(node, row.expectTerm, row.expectLead),
       PreCandidate: () => becomePreCandidate(node),
@@ -167,7 +167,7 @@ export const nodeTables: Tables = {
     become(node, row.state);
     const got = [MessageType.Vote, MessageType.App].map((type) => {
       stepTrusted(node, messageWith(type, 2, 1, { term: 3, logTerm: 3 }));
-      return [Role[node.role], node.term, node.log.lastIndex, node.lead];
+      return [RaftRole[node.role], node.term, node.log.lastIndex, node.lead];
     });
     const wanted = [row.expectState, row.expectTerm, row.expectLastIndex];
     return outcome(
@@ -285,7 +285,7 @@ function fastRejection(row: RejectionRow): Outcome {
   }
   drain(leader);
   sendHeartbeats(leader);
-  const exchange = (from: RaftNode, to: RaftNode): Message | undefined => {
+  const exchange = (from: RaftNode, to: RaftNode): RaftMessage | undefined => {
     const message = drain(from).find((one) => one.to === to.id);
     if (message !== undefined) stepTrusted(to, message);
     return message;

@@ -1,10 +1,10 @@
 /** Tables that follow the Raft paper, section by section. */
 
 import { propose } from '#core/engines/raft/commands';
-import type { Entry } from '#core/engines/raft/log/entry';
-import { type Message, MessageType, newMessage, none } from '#core/engines/raft/message';
+import type { LogEntry } from '#core/engines/raft/log/entry';
+import { MessageType, newMessage, none, type RaftMessage } from '#core/engines/raft/message';
 import type { RaftNode } from '#core/engines/raft/node';
-import { Role } from '#core/engines/raft/role';
+import { RaftRole } from '#core/engines/raft/role';
 import { becomeCandidate, becomeFollower, becomeLeader } from '#core/engines/raft/roles/become';
 import { step } from '#core/engines/raft/step';
 import { campaign, tick } from '#core/engines/raft/tick';
@@ -20,10 +20,10 @@ import {
   type Tables,
 } from './table';
 
-type RoleName = keyof typeof Role;
+type RoleName = keyof typeof RaftRole;
 const unlimited = Number.POSITIVE_INFINITY;
 
-function nodeAt(term: number, entries: readonly Entry[] = [], commit = 0, vote = none): RaftNode {
+function nodeAt(term: number, entries: readonly LogEntry[] = [], commit = 0, vote = none): RaftNode {
   return newNode({ id: 1, voters: [1, 2, 3], entries, hardState: { term, vote, commit } });
 }
 
@@ -62,7 +62,7 @@ export const paperTables: Tables = {
     for (const [id, granted] of Object.entries(row.votes)) {
       step(node, messageWith(MessageType.VoteResp, Number(id), 1, { term: node.term, reject: !granted }));
     }
-    return outcome([row.expectState, row.expectTerm], [Role[node.role], node.term]);
+    return outcome([row.expectState, row.expectTerm], [RaftRole[node.role], node.term]);
   },
 
   follower_vote: (row: { vote: number; candidate: number; expectReject: boolean }) => {
@@ -110,7 +110,7 @@ export const paperTables: Tables = {
     campaign(node);
     drain(node);
     step(node, messageWith(MessageType.App, 2, 1, { term: row.messageTerm }));
-    return outcome([row.expectState, row.expectTerm], [Role[node.role], node.term]);
+    return outcome([row.expectState, row.expectTerm], [RaftRole[node.role], node.term]);
   },
 
   update_term_from_message: (row: { state: RoleName; expectState: string; expectTerm: number }) => {
@@ -119,7 +119,7 @@ export const paperTables: Tables = {
     else becomeCandidate(node);
     if (row.state === 'Leader') becomeLeader(node);
     step(node, messageWith(MessageType.App, 2, 1, { term: 2 }));
-    return outcome([row.expectState, row.expectTerm], [Role[node.role], node.term]);
+    return outcome([row.expectState, row.expectTerm], [RaftRole[node.role], node.term]);
   },
 
   leader_acknowledge_commit: (row: { size: number; acceptors: number[]; expect: boolean }) => {
@@ -229,7 +229,7 @@ function syncFollower(row: SyncRow): Outcome {
   const cluster = new Cluster([leader, follower]);
   campaign(leader);
   cluster.settle();
-  const vote: Message = { ...newMessage(MessageType.VoteResp, 1), from: 3, term: leader.term };
+  const vote: RaftMessage = { ...newMessage(MessageType.VoteResp, 1), from: 3, term: leader.term };
   step(leader, vote);
   cluster.settle();
   propose(leader, '', 0);

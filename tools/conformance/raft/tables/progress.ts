@@ -1,5 +1,5 @@
 /** Tables about a follower's progress and its window. */
-import { Progress, ProgressState } from '#core/engines/raft/tracker/progress';
+import { MemberProgress, ProgressState } from '#core/engines/raft/tracker/progress';
 import * as describe from '../describe';
 import { type Outcome, outcome, type Tables } from './table';
 
@@ -17,9 +17,9 @@ interface Parts {
   readonly inflight?: readonly number[];
 }
 
-function progressOf(parts: Parts): Progress {
+function progressOf(parts: Parts): MemberProgress {
   const { state = 'Probe', match = 0, next = 1, isLearner = false } = parts;
-  const progress = new Progress(2, next, isLearner);
+  const progress = new MemberProgress(2, next, isLearner);
   progress.state = ProgressState[state];
   progress.match = match;
   progress.pendingSnapshot = parts.pendingSnapshot ?? 0;

@@ -3,7 +3,7 @@ import { isGroupCommitConsistent, setGroupCommit } from '#core/engines/raft/comm
 import { groupJointIndex } from '#core/engines/raft/group-commit';
 import { Leadership } from '#core/engines/raft/node';
 import { type Ack, jointIndex, jointVote } from '#core/engines/raft/quorum';
-import { Role } from '#core/engines/raft/role';
+import { RaftRole } from '#core/engines/raft/role';
 import { newNode } from './cluster';
 import { logOfTerms, outcome, type Tables } from './table';
 
@@ -55,7 +55,7 @@ export const quorumTables: Tables = {
     groups: ById<number>;
     committed: number;
     applied: number;
-    role: keyof typeof Role;
+    role: keyof typeof RaftRole;
     expect: boolean | null;
   }) => {
     const node = newNode({
@@ -65,8 +65,8 @@ export const quorumTables: Tables = {
       hardState: { term: 2, vote: 0, commit: row.committed },
       applied: row.applied,
     });
-    node.role = Role[row.role];
-    if (node.role === Role.Leader) {
+    node.role = RaftRole[row.role];
+    if (node.role === RaftRole.Leader) {
       node.leadership = new Leadership();
       node.leadership.adopt(node.configuration, 9, new Set());
       for (const progress of node.leadership.progress) progress.match = row.matches[progress.id] ?? 0;

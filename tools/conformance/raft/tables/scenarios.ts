@@ -9,11 +9,11 @@ import {
 import { recordApplied } from '#core/engines/raft/durable';
 import { normalEntry, payloadBytesOf } from '#core/engines/raft/log/entry';
 import { Transition } from '#core/engines/raft/membership/conf-change';
-import { type Message, MessageType } from '#core/engines/raft/message';
+import { MessageType, type RaftMessage } from '#core/engines/raft/message';
 import type { RaftNode } from '#core/engines/raft/node';
 import { applyConfChange } from '#core/engines/raft/reconfigure';
-import { Role } from '#core/engines/raft/role';
-import type { Settings } from '#core/engines/raft/settings';
+import { RaftRole } from '#core/engines/raft/role';
+import type { RaftSettings } from '#core/engines/raft/settings';
 import { step } from '#core/engines/raft/step';
 import { StepResult } from '#core/engines/raft/step-result';
 import { campaign, tick } from '#core/engines/raft/tick';
@@ -83,7 +83,7 @@ type Step =
 export function runScenario({ nodes, options, steps }: Scenario): Outcome {
   const { learners = [], maxUncommittedSize, ...flags } = options;
   const voters = nodes.filter((id) => !learners.includes(id));
-  const settings: Partial<Settings> = {
+  const settings: Partial<RaftSettings> = {
     ...flags,
     maxUncommittedBytes: maxUncommittedSize ?? Number.POSITIVE_INFINITY,
   };
@@ -198,7 +198,14 @@ function sendMessage(
   return outcome(expectReplies, got);
 }
 
-function messageOf({ type, from = 0, to = 0, entries = [], snapshot, ...fields }: ScriptMessage): Message {
+function messageOf({
+  type,
+  from = 0,
+  to = 0,
+  entries = [],
+  snapshot,
+  ...fields
+}: ScriptMessage): RaftMessage {
   const number = Object.keys(MessageType)
     .filter((name) => Number.isNaN(Number(name)))
     .indexOf(type.replace(/^Msg/, ''));
@@ -217,7 +224,7 @@ function messageOf({ type, from = 0, to = 0, entries = [], snapshot, ...fields }
   });
 }
 
-function fieldOf(message: Message, field: string): unknown {
+function fieldOf(message: RaftMessage, field: string): unknown {
   if (field === 'type') return messageTypeName(message.type);
   if (field === 'entries') return message.entries.map(({ term, index }) => [term, index]);
   return (message as unknown as Readonly<Record<string, unknown>>)[field];
@@ -237,7 +244,7 @@ function inspect(
 function stateOf(node: RaftNode): Readonly<Record<string, unknown>> {
   const { role, term, lead, vote, log, leadership } = node;
   return {
-    state: Role[role],
+    state: RaftRole[role],
     term,
     lead,
     vote,

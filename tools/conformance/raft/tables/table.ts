@@ -1,5 +1,5 @@
 /** What the tables have in common. */
-import { type Entry, EntryType } from '#core/engines/raft/log/entry';
+import { EntryType, type LogEntry } from '#core/engines/raft/log/entry';
 
 /** What a row expects, and what came: plain data, with keys in the same order. */
 export interface Outcome {
@@ -24,20 +24,20 @@ export interface SnapshotPair {
   readonly term: number;
 }
 
-export function entryOf([term, index]: Pair): Entry {
+export function entryOf([term, index]: Pair): LogEntry {
   return { term, index, type: EntryType.Normal, data: null, bytes: 0, change: null };
 }
 
-export function entriesOf(pairs: readonly Pair[]): readonly Entry[] {
+export function entriesOf(pairs: readonly Pair[]): readonly LogEntry[] {
   return pairs.map(entryOf);
 }
 
 /** Entries from index 1 on with these terms. */
-export function logOfTerms(terms: readonly number[]): readonly Entry[] {
+export function logOfTerms(terms: readonly number[]): readonly LogEntry[] {
   return terms.map((term, at) => entryOf([term, at + 1]));
 }
 
-export function pairsOf(entries: readonly Entry[]): readonly Pair[] {
+export function pairsOf(entries: readonly LogEntry[]): readonly Pair[] {
   return entries.map(({ term, index }) => [term, index]);
 }
 

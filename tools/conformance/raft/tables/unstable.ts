@@ -1,5 +1,5 @@
 /** Tables about the unstable end of the log. */
-import type { Entry } from '#core/engines/raft/log/entry';
+import type { LogEntry } from '#core/engines/raft/log/entry';
 import { Unstable } from '#core/engines/raft/log/unstable';
 import { etcdSettings } from '#core/engines/raft/settings';
 import { entriesOf, outcome, type Pair, pairsOf, type SnapshotPair, type Tables } from './table';
@@ -19,7 +19,7 @@ class Forced extends Unstable {
   constructor({ entries, offset, offsetInProgress, snapshot, snapshotInProgress = false }: Parts) {
     const first = entries[0]?.[1] ?? offsetInProgress ?? 0;
     super(1, etcdSettings, offset ?? first);
-    const held: readonly Entry[] = entriesOf(entries);
+    const held: readonly LogEntry[] = entriesOf(entries);
     this.tail = held.length === 0 ? null : [...held];
     this.arriving =
       snapshot == null

@@ -25,7 +25,7 @@ const messages = {
   countedWithLocations: tr('{count} {role} in {places}'),
 };
 
-export interface Phrase {
+export interface DifferencePhrase {
   /** The role that the phrase is about. Undefined for the whole cluster. */
   readonly role: Role | undefined;
   /** True if the phrase is about `server_configs` rather than the section of its role. */
@@ -54,7 +54,7 @@ export function countedNodes({ after }: Difference, instances: readonly Instance
 }
 
 /** Returns the phrases about the whole cluster, followed by the phrases about each role. */
-export function phrasesOf(difference: Difference): Unrendered<Phrase>[] {
+export function phrasesOf(difference: Difference): Unrendered<DifferencePhrase>[] {
   const { before, after, placement, fields, manifests } = difference;
   // The changed keys that belong to no single instance and to no single set of Pods.
   const clusterWideKeys = new Set([
@@ -84,7 +84,7 @@ export function phrasesOf(difference: Difference): Unrendered<Phrase>[] {
   ];
 }
 
-function wordsOf({ template, args }: Message): Pick<Unrendered<Phrase>, 'text' | 'short'> {
+function wordsOf({ template, args }: Message): Pick<Unrendered<DifferencePhrase>, 'text' | 'short'> {
   return { text: message(template, args), short: message(template.short ?? template, args) };
 }
 

@@ -2,7 +2,7 @@
 
 import { sum } from '../../../base/collections/sum';
 import { matchesConstraints } from '../../../engines/placement/label-constraint';
-import type { Rule } from '../../../engines/placement/model/rule';
+import type { PdRule } from '../../../engines/placement/model/rule';
 import { defaultRules } from '../../../engines/placement/rules/default-rules';
 import { labelValue } from '../../../engines/placement/store/label';
 import type { Description } from '../../../model/description/describe';
@@ -18,7 +18,7 @@ type ServingRole = keyof typeof fewestToSpareOne;
 /** Returns the number of voters that PD can place for the main data on these nodes. */
 function placedVoters({ rules, view, stores, isKubernetes }: Description, ids: ReadonlySet<string>): number {
   const present = stores.flatMap(({ node, store }) => (ids.has(node.id) ? store : []));
-  const placesFor = ({ labelConstraints, locationLabels, isolationLevel }: Rule) => {
+  const placesFor = ({ labelConstraints, locationLabels, isolationLevel }: PdRule) => {
     const levels = locationLabels.slice(0, locationLabels.indexOf(isolationLevel) + 1);
     const places = present
       .filter((store) => matchesConstraints(store, labelConstraints))

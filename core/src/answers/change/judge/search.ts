@@ -8,7 +8,7 @@ import { untimelyRestarts } from './restarts';
 import type { StateJudge } from './state';
 
 /** A group of steps that the search keeps together. `run` writes the steps into the runbook. */
-export interface Task {
+export interface ChangeTask {
   readonly name: string;
   readonly run: Phase;
   /** The names of the tasks that must come before this task. */
@@ -17,14 +17,14 @@ export interface Task {
    * The same steps divided into smaller tasks. These cost more restarts, so they are used only if the whole task fits
    * nowhere safely.
    */
-  readonly parts?: readonly Task[];
+  readonly parts?: readonly ChangeTask[];
 }
 
 /** Why a task cannot run next: it would cause a flaw, or it is refused. */
 type Obstacle = Pick<Flaw, 'key' | 'harm'>;
 
 interface BlockedTask {
-  readonly task: Task;
+  readonly task: ChangeTask;
   readonly obstacles: readonly Obstacle[];
 }
 
@@ -40,7 +40,11 @@ const maxBacktracks = 32;
  * - If a blocked task has parts, the parts replace it.
  * - Otherwise the least harmful blocked task may run despite its obstacles. The same obstacles still block other tasks.
  */
-export function* writingInOrder(runbook: Runbook, tasks: readonly Task[], judge: StateJudge): Steps<void> {
+export function* writingInOrder(
+  runbook: Runbook,
+  tasks: readonly ChangeTask[],
+  judge: StateJudge,
+): Steps<void> {
   const restoreCheckpoint = runbook.checkpoint();
   const entryCount = () => runbook.steps.length + runbook.refusals.length + runbook.risks.length;
   const [stepCount, refusalCount] = [runbook.steps.length, runbook.refusals.length];
@@ -78,7 +82,7 @@ function worstHarmRank({ obstacles }: BlockedTask): number {
  */
 function* searching(
   runbook: Runbook,
-  tasks: readonly Task[],
+  tasks: readonly ChangeTask[],
   judge: StateJudge,
   accepted: ReadonlySet<string>,
 ): Steps<readonly BlockedTask[]> {
@@ -88,7 +92,7 @@ function* searching(
   let deadEnd: { readonly pendingCount: number; readonly blocked: readonly BlockedTask[] } | undefined;
   let backtracks = 0;
   /** Writes the pending tasks in some order without obstacles. Returns false if it finds no such order. */
-  function* writingRest(pending: readonly Task[]): Steps<boolean> {
+  function* writingRest(pending: readonly ChangeTask[]): Steps<boolean> {
     if (pending.length === 0) return true;
     const restoreCheckpoint = runbook.checkpoint();
     const [stepCount, refusalCount] = [runbook.steps.length, runbook.refusals.length];

@@ -8,7 +8,7 @@ import { printDuration } from '../../../base/units/print';
 import type { Instance } from '../../../input/cluster/cluster';
 import type { Node } from '../../../model/description/nodes';
 import type { Runbook } from '../runbook';
-import { crowdedPlace, type Level, levelsOfChange } from './places';
+import { crowdedPlace, levelsOfChange, type MidwayLevel } from './places';
 
 const risk = tr(
   'The cluster survives the loss of {place} before and after the change, but not during step {n}. For up to {time}, that loss would leave PD without a majority and stop the service. Members join and leave one at a time, so PD passes through {members} members with {count} there.',
@@ -36,7 +36,7 @@ export function inJoiningOrder(runbook: Runbook, joining: readonly Instance[]): 
 }
 
 /** Returns a risk for each such step, for the widest level. */
-export function memberRisks(runbook: Runbook, levels: () => readonly Level[]): Message[] {
+export function memberRisks(runbook: Runbook, levels: () => readonly MidwayLevel[]): Message[] {
   const { steps, sides, temporaryFlaws } = runbook;
   const pdAmong = (nodes: readonly Node[]) => nodes.flatMap(({ id, role }) => (role === 'pd' ? id : []));
   let members = pdAmong(sides.today.described.nodes);

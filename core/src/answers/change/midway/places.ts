@@ -11,7 +11,7 @@ import { levelName, partName } from '../../../model/results/names';
 import { expectedOutage } from '../../judge/outage';
 import type { Runbook } from '../runbook';
 
-export interface Level {
+export interface MidwayLevel {
   /** The level's name in a sentence, such as `zone`. */
   readonly name: string;
   /** Returns the path of the domain that has the node with this id, or undefined if that is unknown. */
@@ -25,16 +25,16 @@ export interface Level {
 type Locate = (node: Node) => string | undefined;
 
 /** Returns the levels of the wanted cluster, the widest first, and then the machines. */
-export function levelsOfChange({ sides, described }: Runbook): Level[] {
+export function levelsOfChange({ sides, described }: Runbook): MidwayLevel[] {
   const ends = once(() => [sides.today.described, sides.end()]);
   const wanted = sides.wanted.described;
   // A node that is relabelled stays where it is, so both ends use its wanted labels.
   const nodes = new Map([...described.nodes, ...wanted.nodes].map((node) => [node.id, node]));
-  const levelOf = (name: string, locate: Locate): Level => {
+  const levelOf = (name: string, locate: Locate): MidwayLevel => {
     const places = new Map([...nodes].map(([id, node]) => [id, locate(node)?.toLowerCase()]));
     const placeOf = (id: string) => places.get(id);
     const verdicts = new Map<string, boolean>();
-    const isSurvivedAtEnds: Level['isSurvivedAtEnds'] = (path, role) =>
+    const isSurvivedAtEnds: MidwayLevel['isSurvivedAtEnds'] = (path, role) =>
       cached(verdicts, `${role} ${path}`, () => ends().every((end) => survives(end, placeOf, path, role)));
     const nameOf = (path: string) => {
       const among = [...nodes.values()];
@@ -62,7 +62,7 @@ export function levelsOfChange({ sides, described }: Runbook): Level[] {
 /** Returns the domain without which these voters or members have no majority, and how many of them it has. */
 export function crowdedPlace(
   ids: readonly string[],
-  placeOf: Level['placeOf'],
+  placeOf: MidwayLevel['placeOf'],
 ): { readonly path: string; readonly count: number } | undefined {
   for (const [path, { length: count }] of groupBy(ids, placeOf))
     if (path !== undefined && count > spareMembers(ids.length)) return { path, count };
@@ -75,7 +75,7 @@ export function crowdedPlace(
  */
 function survives(
   described: Description,
-  placeOf: Level['placeOf'],
+  placeOf: MidwayLevel['placeOf'],
   path: string,
   role: Node['role'],
 ): boolean {

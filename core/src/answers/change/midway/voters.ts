@@ -13,7 +13,7 @@ import type { Description } from '../../../model/description/describe';
 import { assumedData, timeAssuming } from '../../conditions/assumed-data';
 import type { Ending } from '../../simulate/ending';
 import type { Runbook } from '../runbook';
-import { crowdedPlace, type Level } from './places';
+import { crowdedPlace, type MidwayLevel } from './places';
 
 const messages = {
   risk: tr(
@@ -50,7 +50,11 @@ interface Exposure {
 }
 
 /** Returns the risk for the widest level that has one. */
-export function voterRisks(runbook: Runbook, ending: Ending, levels: () => readonly Level[]): Message[] {
+export function voterRisks(
+  runbook: Runbook,
+  ending: Ending,
+  levels: () => readonly MidwayLevel[],
+): Message[] {
   for (const level of ending.stage.voterChanges.length === 0 ? [] : levels()) {
     const exposure = exposureAt(level, ending);
     if (exposure !== undefined) return [riskOf(runbook, ending, level, exposure)];
@@ -59,7 +63,7 @@ export function voterRisks(runbook: Runbook, ending: Ending, levels: () => reado
 }
 
 /** Replays PD's operators, and returns the time from the first Region in danger until the last is out of it. */
-function exposureAt(level: Level, { stage, script, layout }: Ending): Exposure | undefined {
+function exposureAt(level: MidwayLevel, { stage, script, layout }: Ending): Exposure | undefined {
   const { world } = stage;
   const votersOf = (region: Region | undefined) =>
     (region?.peers ?? []).flatMap((peer) =>
@@ -119,7 +123,7 @@ function voterCounts(described: Description | undefined): string {
 function riskOf(
   runbook: Runbook,
   ending: Ending,
-  { name: level, nameOf }: Level,
+  { name: level, nameOf }: MidwayLevel,
   exposure: Exposure,
 ): Message {
   const { fromMs, toMs, share, paths, voters, count, grows } = exposure;

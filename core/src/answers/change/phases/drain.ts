@@ -5,7 +5,7 @@
 
 import { message, tr } from '../../../base/messages/message';
 import { matchesConstraints } from '../../../engines/placement/label-constraint';
-import type { Rule } from '../../../engines/placement/model/rule';
+import type { PdRule } from '../../../engines/placement/model/rule';
 import { labelValue } from '../../../engines/placement/store/label';
 import { type Instance, isTiKV } from '../../../input/cluster/cluster';
 import { storeAddressOf } from '../../../input/formats/pd/match';
@@ -100,7 +100,7 @@ export function storesWithSuccessor(runbook: Runbook, leaving: readonly Instance
  * a store must stay in the same location, or the other locations must keep the copies as far apart as today.
  */
 function movableUnder(
-  { count, locationLabels }: Rule,
+  { count, locationLabels }: PdRule,
   stores: readonly DescribedStore[],
   leavingIds: ReadonlySet<string>,
   joinedIds: ReadonlySet<string>,

@@ -5,7 +5,7 @@
 
 import { groupBy } from '../../../base/collections/maps';
 import { type Message, message, tr } from '../../../base/messages/message';
-import type { LabelConstraint, Rule } from '../../../engines/placement/model/rule';
+import type { LabelConstraint, PdRule } from '../../../engines/placement/model/rule';
 import type { StoreLabel } from '../../../engines/placement/model/store';
 import { engineKey, labelValueIn } from '../../../engines/placement/store/label';
 import { isMachineLevel, isWithinZone } from '../../../input/cluster/level-names';
@@ -181,7 +181,7 @@ export const addRevertedLabelsRisk: Phase = (runbook) => {
  * Finds the rules that use a renamed label value, and returns copies that match both the old and the new value. Refuses
  * the change if a policy uses such a value.
  */
-export function widenedRules(runbook: Runbook): Rule[] {
+export function widenedRules(runbook: Runbook): PdRule[] {
   const stores = relabelledStores(runbook);
   const isGone = (key: string, value: string) =>
     runbook.sides.wanted.described.stores.every(({ store }) => labelValueIn(store.labels, key) !== value);
@@ -200,7 +200,7 @@ export function widenedRules(runbook: Runbook): Rule[] {
         ? newValue
         : [];
     });
-  const isAffected = ({ labelConstraints }: Rule) =>
+  const isAffected = ({ labelConstraints }: PdRule) =>
     labelConstraints.some((constraint) => renamedValues(constraint).length > 0);
   for (const { name, rules } of runbook.difference.before.placement?.policies ?? [])
     if (rules.some(({ rule }) => isAffected(rule))) runbook.refuse(namedByPolicy, name);

@@ -4,7 +4,7 @@
  */
 
 import { tr } from '../../../base/messages/message';
-import type { Rule } from '../../../engines/placement/model/rule';
+import type { PdRule } from '../../../engines/placement/model/rule';
 import { copiesUnder } from '../../../model/description/placement/main-rules';
 import { hasPdSetting } from '../../../model/description/settings/pd-config';
 import { type ReplicationEdit, setBesideRules } from '../../actions/pd-default-rule';
@@ -38,7 +38,7 @@ const outranked: RefusalKind = {
 };
 
 /** Refuses a new `max-replicas` or `isolation-level` that differs from the `rules`, which the change leaves alone. */
-export function refuseOutranked(runbook: Runbook, rules: readonly Rule[]): void {
+export function refuseOutranked(runbook: Runbook, rules: readonly PdRule[]): void {
   const valuesInRules = {
     'max-replicas': [rules, rules.filter(({ role }) => role !== 'learner')].map(
       (some) => `${copiesUnder(some)}`,
@@ -53,7 +53,7 @@ export function refuseOutranked(runbook: Runbook, rules: readonly Rule[]): void 
 }
 
 /** Returns the rules as PD has them. The model leaves out an isolation level whose labels are unknown. */
-export function rulesInPd({ start, sides }: Runbook, rules: readonly Rule[]): Rule[] {
+export function rulesInPd({ start, sides }: Runbook, rules: readonly PdRule[]): PdRule[] {
   const { openIsolation } = sides.today.described;
   return rules.map(
     (rule) =>

@@ -8,7 +8,7 @@ import { podMovesOf } from '../../../model/difference/pod-moves';
 import { pdCommand } from '../../actions/pd-ctl';
 import { setLeaderPriority } from '../../actions/pd-settings';
 import type { Phase, StepKind } from '../runbook';
-import type { Side } from '../sides';
+import type { ChangeSide } from '../sides';
 import { writtenRules } from '../state';
 import { isTlsSwitch } from './tls';
 
@@ -41,7 +41,7 @@ export function membersRejoin(difference: Difference): boolean {
 }
 
 /** Returns the priorities by the members' ids, and the rules behind them as comparable text. */
-function preferenceOf({ cluster, described }: Side) {
+function preferenceOf({ cluster, described }: ChangeSide) {
   const rules = cluster.placement?.ruleFiles.length ? writtenRules(cluster) : undefined;
   const priorities = new Map([...leaderPrioritiesOf(described, rules)].map(([{ id }, value]) => [id, value]));
   const places = mainRulesOf(rules).map(({ role, labelConstraints }) => [role, labelConstraints]);

@@ -7,7 +7,7 @@
  */
 
 import { tr } from '../../../base/messages/message';
-import type { Rule } from '../../../engines/placement/model/rule';
+import type { PdRule } from '../../../engines/placement/model/rule';
 import { type Instance, isStore, isTiKV } from '../../../input/cluster/cluster';
 import type { Description } from '../../../model/description/describe';
 import { copiesUnder, mainRulesOf } from '../../../model/description/placement/main-rules';
@@ -118,7 +118,7 @@ export const placeByRules: Phase = (runbook) => {
 /** Returns true if the files change the rules that PD has, and these add up: they share a group, and override nothing. */
 function canBeStaged(
   { start, described, difference: { before, after, placement } }: Runbook,
-  rules: readonly Rule[],
+  rules: readonly PdRule[],
 ): boolean {
   const id = rules[0]?.groupId ?? '';
   const written = ruleTexts(writtenRules(before));
@@ -136,7 +136,7 @@ function canBeStaged(
 /** Returns the sites of the rules that consist of some of these instances. */
 function sitesAmong(
   { stores }: Description,
-  rules: readonly Rule[],
+  rules: readonly PdRule[],
   instances: readonly Instance[],
 ): RuleSite[] {
   const ids = new Set(instances.map(({ id }) => id));
@@ -151,11 +151,11 @@ function addStage(
   runbook: Runbook,
   kind: StepKind,
   sites: readonly RuleSite[],
-  rules: readonly Rule[],
+  rules: readonly PdRule[],
   waits: boolean,
 ): void {
   const present = mainRulesOf(runbook.described.rules);
-  const textOf = (rule: Rule) => JSON.stringify(ruleJson(rule));
+  const textOf = (rule: PdRule) => JSON.stringify(ruleJson(rule));
   const changed = rules.filter((rule) => !present.map(textOf).includes(textOf(rule)));
   const dropped = rulesNotIn(present, rules);
   if (changed.length + dropped.length === 0) return;

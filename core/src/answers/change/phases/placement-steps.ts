@@ -5,7 +5,7 @@ import { withFigures } from '../../../model/description/with-stores';
 import { valueInForce } from '../../../model/difference/settings';
 import { setPdSetting } from '../../actions/pd-settings';
 import { takeWantedPolicies } from '../parts';
-import { allHealthy, type Draft, type Runbook, type StepKind } from '../runbook';
+import { allHealthy, type Runbook, type StepDraft, type StepKind } from '../runbook';
 import { setInPdStep } from './pd-settings';
 import { ruleCommands } from './rule-commands';
 
@@ -45,7 +45,7 @@ export function changedReplication({ difference, described }: Runbook, name: str
 }
 
 /** Adds a step that changes PD's configuration. If `waits` is true, the step lasts until PD has moved all data. */
-export function addConfiguringStep(runbook: Runbook, draft: Draft, waits: boolean): void {
+export function addConfiguringStep(runbook: Runbook, draft: StepDraft, waits: boolean): void {
   runbook.add({
     ...draft,
     configures: waits ? 'apply' : 'set',
@@ -92,7 +92,7 @@ export function changeRules(runbook: Runbook, waits: boolean): void {
 }
 
 /** Returns that step, and adds its risks. The caller must add it next. */
-export function rulesDraft(runbook: Runbook): Draft {
+export function rulesDraft(runbook: Runbook): StepDraft {
   const { policies, ruleFiles, attached, droppedRules, droppedPolicies } = runbook.difference.placement;
   const { path, placement } = runbook.difference.after;
   if (

@@ -5,7 +5,7 @@ import { pdCommand } from '../../actions/pd-ctl';
 import { saveRules } from '../../actions/pd-rules';
 import { countedNodes } from '../difference/phrases';
 import { sparesOne } from '../judge/restarts';
-import type { Draft, Runbook, StepKind } from '../runbook';
+import type { Runbook, StepDraft, StepKind } from '../runbook';
 import { followsRules } from '../state';
 import {
   assumedLocations,
@@ -63,7 +63,7 @@ function restartsLast({ sides: { today, wanted }, difference }: Runbook): boolea
 }
 
 /** Returns the step that edits the labels in the topology and restarts the stores, which then report them to PD. */
-function restartDraft(runbook: Runbook): Draft {
+function restartDraft(runbook: Runbook): StepDraft {
   const { relabelled } = runbook.difference;
   const isMixed = new Set(relabelled.map(({ role }) => role)).size > 1;
   return {

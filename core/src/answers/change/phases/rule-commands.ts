@@ -1,7 +1,7 @@
 /** Turns changed policies into SQL statements, and changed rules into pd-ctl commands. */
 
 import { message, tr } from '../../../base/messages/message';
-import type { Rule } from '../../../engines/placement/model/rule';
+import type { PdRule } from '../../../engines/placement/model/rule';
 import type { Action } from '../../actions/action';
 import { isDefaultRule } from '../../actions/pd-default-rule';
 import { ruleGroupIn, ruleKey, saveBundles, saveRules, setRuleGroup } from '../../actions/pd-rules';
@@ -44,7 +44,7 @@ function ruleActions({
   const [oldTexts, wantedTexts, pdTexts] = [ruleTexts(old), ruleTexts(wanted), ruleTexts(described.rules)];
   const startTexts = ruleTexts(start.described.rules);
   // A rule needs a change if PD does not have its wanted form, and the files or an earlier step have changed it.
-  const needsChange = (rule: Rule) => {
+  const needsChange = (rule: PdRule) => {
     const [inOld, inWanted, inPd, atStart] = [oldTexts, wantedTexts, pdTexts, startTexts].map((texts) =>
       texts.get(ruleKey(rule)),
     );
@@ -55,7 +55,7 @@ function ruleActions({
   const writesDefault = after.placement?.ruleFiles.some(({ rules }) =>
     rules.some(({ rule }) => isDefaultRule(rule)),
   );
-  const isNewVoter = (rule: Rule) => rule.role !== 'learner' && !isDefaultRule(rule) && needsChange(rule);
+  const isNewVoter = (rule: PdRule) => rule.role !== 'learner' && !isDefaultRule(rule) && needsChange(rule);
   // Warn if new voter rules apply on top of PD's default rule, which the user may have meant to replace.
   if (
     !writesDefault &&

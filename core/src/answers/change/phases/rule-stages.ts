@@ -5,27 +5,27 @@
  */
 
 import { matchesConstraint, matchesConstraints } from '../../../engines/placement/label-constraint';
-import type { LabelConstraint, Rule } from '../../../engines/placement/model/rule';
+import type { LabelConstraint, PdRule } from '../../../engines/placement/model/rule';
 import type { Store } from '../../../engines/placement/model/store';
 import { ruleKey } from '../../actions/pd-rules';
 
 export interface RuleSite {
-  readonly rule: Rule;
+  readonly rule: PdRule;
   readonly fence: LabelConstraint;
   readonly stores: readonly Store[];
 }
 
 /** Returns the rules whose keys are not among `others`. */
-export function rulesNotIn(rules: readonly Rule[], others: readonly Rule[]): Rule[] {
+export function rulesNotIn(rules: readonly PdRule[], others: readonly PdRule[]): PdRule[] {
   return rules.filter((rule) => others.every((other) => ruleKey(other) !== ruleKey(rule)));
 }
 
-const mayUse = ({ labelConstraints }: Rule, stores: readonly Store[]) =>
+const mayUse = ({ labelConstraints }: PdRule, stores: readonly Store[]) =>
   stores.some((store) => matchesConstraints(store, labelConstraints));
 
 /** Returns the sites of `rules` that have some of the `moving` stores, and none of the `others`. */
 export function sitesOf(
-  rules: readonly Rule[],
+  rules: readonly PdRule[],
   moving: readonly Store[],
   others: readonly Store[],
 ): RuleSite[] {
@@ -40,7 +40,7 @@ export function sitesOf(
 }
 
 /** Returns the rules, each with the fences of the sites that it could use. */
-export function withFences(rules: readonly Rule[], sites: readonly RuleSite[]): Rule[] {
+export function withFences(rules: readonly PdRule[], sites: readonly RuleSite[]): PdRule[] {
   return rules.map((rule) => ({
     ...rule,
     labelConstraints: [
@@ -51,7 +51,7 @@ export function withFences(rules: readonly Rule[], sites: readonly RuleSite[]): 
 }
 
 /** Returns the rules of the sites whose copies come on top of `others`, the rules at the other end of the change. */
-export function extraRulesOf(sites: readonly RuleSite[], others: readonly Rule[]): Rule[] {
+export function extraRulesOf(sites: readonly RuleSite[], others: readonly PdRule[]): PdRule[] {
   return rulesNotIn(
     sites.flatMap(({ rule }) => (rule.role === 'leader' ? [] : rule)),
     others,

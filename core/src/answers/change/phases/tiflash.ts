@@ -7,7 +7,7 @@
 import { message, tr } from '../../../base/messages/message';
 import { holdsRegions } from '../../../model/description/stores';
 import { setTiflashReplicas } from '../../actions/sql';
-import { type Part, tiflashStoreCount } from '../parts';
+import { type DataPart, tiflashStoreCount } from '../parts';
 import { bucketConditions } from '../procedures/tiflash-bucket';
 import type { Phase, RefusalKind, Runbook, StepKind } from '../runbook';
 import { addScaleInSteps, redeploy } from './scale-in';
@@ -111,14 +111,14 @@ export const tiflashPhase: Phase = (runbook) => {
 function setReplicas(
   runbook: Runbook,
   kind: StepKind,
-  countOf: (part: Part) => number,
+  countOf: (part: DataPart) => number,
   unnamedCount: number,
   alwaysAddsStep: boolean,
 ): void {
   // The SQL statement also replaces the replicas' location labels. Only the step that raises the replicas sets the
   // wanted labels, because the new nodes have joined by then.
-  const labelsOf = ({ now, wanted }: Part) => (kind === raiseReplicasStep ? wanted : now).tiflashLabels;
-  const isRelabelled = (part: Part) =>
+  const labelsOf = ({ now, wanted }: DataPart) => (kind === raiseReplicasStep ? wanted : now).tiflashLabels;
+  const isRelabelled = (part: DataPart) =>
     countOf(part) > 1 && `${labelsOf(part)}` !== `${part.now.tiflashLabels}`;
   const changed = runbook.parts.filter((part) => countOf(part) !== part.now.tiflash || isRelabelled(part));
   if (changed.length === 0 && !alwaysAddsStep) return;
@@ -158,9 +158,9 @@ function setReplicas(
  * again. The tables of a part that the user never named share one entry without a name.
  */
 function tablesToSet(
-  parts: readonly Part[],
-  changed: readonly Part[],
-): (readonly [string | undefined, Part])[] {
+  parts: readonly DataPart[],
+  changed: readonly DataPart[],
+): (readonly [string | undefined, DataPart])[] {
   const tablesWithPart = parts.flatMap((part) =>
     part.tables.flatMap(({ name, isUnnamed }) => (isUnnamed ? [] : [[name, part] as const])),
   );

@@ -9,7 +9,7 @@ import { absentNodes } from '../../../model/description/absent-nodes';
 import type { Node } from '../../../model/description/nodes';
 import { holdsRegions } from '../../../model/description/stores';
 import type { Difference } from '../../../model/difference/difference';
-import type { Side } from '../sides';
+import type { ChangeSide } from '../sides';
 
 export interface DeadNodes {
   /** The nodes that are known to be down, from a dump or from a comment written by `import`. */
@@ -23,7 +23,7 @@ export interface DeadNodes {
   readonly doubtful: readonly Node[];
 }
 
-export function deadNodesOf({ cluster, described }: Side, { removed }: Difference): DeadNodes {
+export function deadNodesOf({ cluster, described }: ChangeSide, { removed }: Difference): DeadNodes {
   const { nodes, dumps } = described;
   const confirmed = [...absentNodes(described).silent];
   if (confirmed.length === 0) return { confirmed, presumed: [], doubtful: [] };

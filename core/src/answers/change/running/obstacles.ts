@@ -1,7 +1,7 @@
 /** Finds why the running cluster cannot take a step now. The same step may be safe later, once a dead node has left. */
 
 import type { Role } from '../../../base/facts/roles';
-import { type Arguments, type Message, tr, type Wording } from '../../../base/messages/message';
+import { type Message, type MessageArguments, tr, type Wording } from '../../../base/messages/message';
 import type { Place } from '../../../base/text/tree/node';
 import { profileOf } from '../../../engines/placement/profile';
 import { refusesTiflashRemoval } from '../../../engines/placement/store/life-cycle';
@@ -81,10 +81,10 @@ const refusals = {
   },
 } satisfies Record<string, RefusalKind>;
 
-export interface Obstacle {
+export interface ChangeObstacle {
   readonly kind: RefusalKind;
   readonly subject: Wording;
-  readonly args: Arguments;
+  readonly args: MessageArguments;
 }
 
 /** The fields of the runbook that this file reads. `names` formats a list of nodes for a message. */
@@ -115,7 +115,7 @@ export function obstacleTo(
   { operations = [], at }: Step,
   before: ClusterState,
   presentNodes: ReadonlySet<Node>,
-): Obstacle | undefined {
+): ChangeObstacle | undefined {
   const { sides, difference, deadNodes } = runbook;
   const { described } = runbook.state;
   const [restarts = [], joins = [], leaves = []] = (['nodes', 'joins', 'leaves'] as const).map((field) =>
@@ -141,7 +141,7 @@ export function obstacleTo(
     (change) => change.what === 'volumes' && at?.includes(change.at),
   );
   // Each row has a refusal, whether it applies to this step, and the nodes that would cause it.
-  const rows: readonly (readonly [RefusalKind, boolean, () => readonly Node[], Arguments?])[] = [
+  const rows: readonly (readonly [RefusalKind, boolean, () => readonly Node[], MessageArguments?])[] = [
     [refusals.deadStore, reducesLiveCopies, () => stayingNodes('tikv', isDead)],
     [refusals.deadPd, needsHealthyPd, () => stayingNodes('pd', isDead)],
     [refusals.maybeDead, reducesLiveCopies, () => stayingNodes('tikv', isDoubtful), { dump: 'store' }],

@@ -1,7 +1,7 @@
 /** Defines the types from which the next steps for a troubled cluster are built. */
 
 import type { Message, Wording } from '../../../base/messages/message';
-import type { Procedure } from '../../../model/results/next-step';
+import type { RecoveryProcedure } from '../../../model/results/next-step';
 import type { Action, Command } from '../../actions/action';
 import type { ClusterTrouble } from './trouble';
 
@@ -14,7 +14,7 @@ export interface Advice {
   /** True if the step is needed only if the failed nodes do not come back. */
   readonly isFallback?: true;
   /** Set if the step makes sense only with the others of this procedure. */
-  readonly procedure?: Procedure;
+  readonly procedure?: RecoveryProcedure;
   /** The ids of the nodes that the step deals with. The default is `bringsBack`. */
   readonly nodes?: readonly string[];
   /** If the step only restarts failed nodes, their ids. */
@@ -43,6 +43,6 @@ export function actionIfAny<Target>(
   return nodes.length === 0 ? [] : [action(nodes)];
 }
 
-export function asProcedure(procedure: Procedure, steps: readonly Advice[]): Advice[] {
+export function asProcedure(procedure: RecoveryProcedure, steps: readonly Advice[]): Advice[] {
   return steps.map((step) => ({ ...step, procedure }));
 }

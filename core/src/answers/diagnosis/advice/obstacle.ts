@@ -1,7 +1,7 @@
 /** Converts the reasons why PD cannot repair Regions into obstacles that the user can act on. */
 
 import type { Unrendered } from '../../../base/messages/rendered';
-import type { Rule } from '../../../engines/placement/model/rule';
+import type { PdRule } from '../../../engines/placement/model/rule';
 import type { Description } from '../../../model/description/describe';
 import { defaultLowSpace, diskLimitsOf, takesNoReplicas } from '../../../model/disks/account/limits';
 import type { Obstacle } from '../../../model/results/why-result';
@@ -45,7 +45,7 @@ export function obstaclesOfBlockedRegion(
   }
 }
 
-function isolationObstacle({ view }: Description, rule: Rule | undefined): TroubleObstacle {
+function isolationObstacle({ view }: Description, rule: PdRule | undefined): TroubleObstacle {
   const level = rule?.isolationLevel ?? view.config.replication.isolationLevel;
   return { reason: 'isolation-level', stores: [], level };
 }
@@ -54,7 +54,7 @@ function isolationObstacle({ view }: Description, rule: Rule | undefined): Troub
  * Returns the obstacle for a rule that finds too few stores. Labels are blamed only if the rule constrains a label
  * other than `engine`, because `engine` just chooses between TiKV and TiFlash.
  */
-function storeShortageObstacle(described: Description, rule: Rule | undefined): TroubleObstacle {
+function storeShortageObstacle(described: Description, rule: PdRule | undefined): TroubleObstacle {
   const constraints = rule?.labelConstraints ?? [];
   const isOfTiflash = constraints.some(({ key, op, values }) => {
     return key === 'engine' && op === 'in' && values.includes('tiflash');

@@ -5,7 +5,7 @@
 
 import { groupBy } from '../../../base/collections/maps';
 import { matchesConstraints } from '../../../engines/placement/label-constraint';
-import type { Rule } from '../../../engines/placement/model/rule';
+import type { PdRule } from '../../../engines/placement/model/rule';
 import type { Store } from '../../../engines/placement/model/store';
 import { type RuleSet, ruleSet } from '../../../engines/placement/rules/rule-set';
 import { isForTiflash } from '../../../model/description/classes';
@@ -28,7 +28,7 @@ const maxVoters = 3;
  */
 export function siteRules(old: RuleSet | undefined, live: readonly Store[]): SiteRules | undefined {
   if (old === undefined || live.length === 0) return undefined;
-  const countMatchingStores = ({ labelConstraints }: Pick<Rule, 'labelConstraints'>) =>
+  const countMatchingStores = ({ labelConstraints }: Pick<PdRule, 'labelConstraints'>) =>
     live.filter((store) => matchesConstraints(store, labelConstraints)).length;
   const editableRules = old.rules.filter(
     (rule) => !rule.groupId.startsWith(policyPrefix) && !isForTiflash(rule),
@@ -37,7 +37,7 @@ export function siteRules(old: RuleSet | undefined, live: readonly Store[]): Sit
   const brokenRanges = [
     ...groupBy(editableRules, (rule) => `${rule.groupId} ${rule.startKey} ${rule.endKey}`).values(),
   ].filter((rules) => rules.some((rule) => rule.role !== 'learner' && countMatchingStores(rule) === 0));
-  const replacements = brokenRanges.map((rules, index): Rule => {
+  const replacements = brokenRanges.map((rules, index): PdRule => {
     const [first] = rules;
     const matchingRulesByConstraints = groupBy(
       rules.filter((rule) => countMatchingStores(rule) > 0),

@@ -1,9 +1,9 @@
 /** Prints the names and label constraints of placement rules. */
 
-import type { LabelConstraint, Rule } from '../../../engines/placement/model/rule';
+import type { LabelConstraint, PdRule } from '../../../engines/placement/model/rule';
 
 /** Returns the name of a rule as `group/id`. */
-export function ruleName({ groupId, id }: Rule): string {
+export function ruleName({ groupId, id }: PdRule): string {
   return `${groupId}/${id}`;
 }
 
@@ -12,6 +12,6 @@ export function constraintText({ key, op, values }: LabelConstraint): string {
 }
 
 /** Returns a rule's constraints, such as `zone in z1|z2`. Empty for a rule that accepts any store. */
-export function constraintsText({ labelConstraints }: Rule): string {
+export function constraintsText({ labelConstraints }: PdRule): string {
   return labelConstraints.map(constraintText).join(', ');
 }

@@ -2,7 +2,7 @@
 
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Operator } from '../../../engines/placement/model/operator';
-import type { Step } from '../../../engines/placement/model/step';
+import type { OperatorStep } from '../../../engines/placement/model/step';
 
 /** The message for each step of an operator. PD's own terms are kept, because logs and pd-ctl show them. */
 const stepTemplates = {
@@ -23,7 +23,7 @@ const stepTemplates = {
 
 export type NameOf = (storeId: number) => string;
 
-export function stepMessage(step: Step, nameOf: NameOf): Message {
+export function stepMessage(step: OperatorStep, nameOf: NameOf): Message {
   const template = stepTemplates[step.type];
   if (step.type === 'MergeRegion') return message(template, { from: step.fromRegion, to: step.toRegion });
   if (step.type === 'SplitRegion') return message(template, { count: step.splitKeys.length });
@@ -38,7 +38,7 @@ export function touchedStores({ steps }: Operator): ReadonlySet<number> {
 }
 
 /** Returns the ids of the stores that a step changes, keyed by their placeholder in the step's template. */
-function storesOfStep(step: Step): Readonly<Record<string, readonly number[]>> {
+function storesOfStep(step: OperatorStep): Readonly<Record<string, readonly number[]>> {
   switch (step.type) {
     case 'TransferLeader':
       return { from: [step.fromStore], to: [step.toStore] };

@@ -4,8 +4,8 @@
  * kind.
  */
 
-import { Column } from '../../../input/cluster/column';
-import { type PeerRole, peerRoles } from '../../../input/cluster/running';
+import { NumberColumn } from '../../../input/cluster/column';
+import { type DumpedPeerRole, peerRoles } from '../../../input/cluster/running';
 import type { FewCopies } from '../../../model/description/counted-copies';
 import type { RegionColumns } from '../../../model/description/regions';
 
@@ -33,9 +33,9 @@ export class CopysetBuilder {
   /** The packed peers of the current Region, sorted. */
   private readonly peers: number[] = [];
   /** The packed peers of all kinds. `starts` and `regions` are as in `CopysetColumns`. */
-  private readonly packed = new Column(Uint32Array);
-  private readonly starts = new Column(Uint32Array);
-  private readonly regions = new Column(Uint32Array);
+  private readonly packed = new NumberColumn(Uint32Array);
+  private readonly starts = new NumberColumn(Uint32Array);
+  private readonly regions = new NumberColumn(Uint32Array);
   /** A hash table of kind index + 1, keyed by the peers. 0 is an empty slot. The table is at most half full. */
   private slots = new Uint32Array(1024);
 
@@ -170,5 +170,5 @@ export function countedCopysetsOf(
 
 /** The index of each role in `peerRoles`, as stored in the columns. */
 export const peerRoleIndexes = Object.fromEntries(peerRoles.map((role, index) => [role, index])) as Readonly<
-  Record<PeerRole, number>
+  Record<DumpedPeerRole, number>
 >;

@@ -1,9 +1,9 @@
 /**
  * Computes how many of a Region's copies are on failed stores, as a probability distribution over PD's placements.
  * - The *placement tree* nests the stores by their location labels.
- * - A `Pool` is a leaf: stores with the same labels.
+ * - A `StorePool` is a leaf: stores with the same labels.
  * - A `Split` is an inner node, such as a zone with its racks as children. Children of equal shape form a *group*.
- * - A `Spread` divides the copies among a split's children. With 5 copies and 3 children, each child gets 1 copy
+ * - A `CopySpread` divides the copies among a split's children. With 5 copies and 3 children, each child gets 1 copy
  *   (`fixed`), and a weighted random draw picks 2 children (`take`) for an *extra* copy. `free` lists the groups that
  *   take part in the draw.
  * - A `Hit` says where the failed stores are in the tree.
@@ -12,8 +12,8 @@
 import type { Hit } from './hit';
 import type { PlacementNode } from './placement-tree';
 import { type DrawWeights, totalDrawWeights } from './selection';
-import type { Pool, Split } from './shape';
-import type { Spread, Spreads } from './spread';
+import type { Split, StorePool } from './shape';
+import type { CopySpread, Spreads } from './spread';
 
 /**
  * Returns the probabilities that 0, 1, 2… of a Region's copies in a domain are on failed stores. The result is exact
@@ -29,7 +29,7 @@ export function failedCopies(domain: PlacementNode, hit: Hit, copies: number, sp
 }
 
 /** Returns the hypergeometric distribution, because every choice of `copies` stores in the pool is equally likely. */
-function poolChances({ stores }: Pool, failed: number, copies: number): number[] {
+function poolChances({ stores }: StorePool, failed: number, copies: number): number[] {
   const allChoices = binomial(stores, copies);
   const maxFailed = Math.min(failed, copies);
   return Array.from(
@@ -108,7 +108,7 @@ function withChild(
 function withIntactChildren(
   chances: readonly number[][],
   intactCountByGroup: readonly number[],
-  { free, take }: Spread,
+  { free, take }: CopySpread,
   { weights, ways }: DrawWeights,
 ): number[] {
   const intactWeights = totalDrawWeights(

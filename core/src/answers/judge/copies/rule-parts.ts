@@ -2,7 +2,7 @@
 
 import { matchesConstraints } from '../../../engines/placement/label-constraint';
 import { isolationIndexOf } from '../../../engines/placement/location';
-import type { Rule } from '../../../engines/placement/model/rule';
+import type { PdRule } from '../../../engines/placement/model/rule';
 import type { Store } from '../../../engines/placement/model/store';
 import { failedCopies } from './failed-copies';
 import { hitOf } from './hit';
@@ -12,7 +12,7 @@ import { Spreads } from './spread';
 
 /** The part of a Region's copies that one placement rule governs. Stores are identified by index. */
 export interface RulePart {
-  readonly rule: Rule;
+  readonly rule: PdRule;
   /** Whether the rule's peers vote and hold data. A learner does not vote, and a witness holds no data. */
   readonly votes: boolean;
   readonly hasData: boolean;
@@ -32,7 +32,7 @@ export interface RulePart {
 
 /** Builds the model of a rule. `locationsFor` returns the stores' locations for the rule's location labels. */
 export function rulePart(
-  rule: Rule,
+  rule: PdRule,
   stores: readonly Store[],
   locationsFor: (labels: readonly string[], isolationIndex: number) => StoreLocations,
   allowsWitness: boolean,

@@ -21,7 +21,7 @@ export interface Candidates {
   readonly chance: number;
 }
 
-export interface Selection {
+export interface CopySelection {
   /** For each group, the probability that one of its domains holds an extra copy. */
   readonly chances: readonly number[];
   /** The number of extra copies that are drawn at random, after the domains with probability 1 have theirs. */
@@ -31,7 +31,7 @@ export interface Selection {
 }
 
 /** Returns the probabilities if `take` domains hold an extra copy. `take` must be less than the number of domains. */
-export function selectionOf(groups: readonly DomainGroup[], take: number): Selection {
+export function selectionOf(groups: readonly DomainGroup[], take: number): CopySelection {
   const [first] = groups;
   const even = groups.every(({ stores, fixed }) => stores === first?.stores && fixed === first?.fixed);
   const domainCount = groups.reduce((sum, { count }) => sum + count, 0);

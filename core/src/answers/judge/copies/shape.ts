@@ -10,7 +10,7 @@ import { sum } from '../../../base/collections/sum';
  * A set of stores that no location label distinguishes. PD's isolation score, which measures how far apart a Region's
  * copies are, is the same whichever of these stores holds a copy.
  */
-export interface Pool {
+export interface StorePool {
   readonly kind: 'pool';
   readonly id: number;
   readonly stores: number;
@@ -28,7 +28,7 @@ export interface MachineStores {
   readonly tag: string;
 }
 
-/** A domain whose child domains differ in one location label. `room` and `single` are as in `Pool`. */
+/** A domain whose child domains differ in one location label. `room` and `single` are as in `StorePool`. */
 export interface Split {
   readonly kind: 'split';
   readonly id: number;
@@ -37,11 +37,11 @@ export interface Split {
   /** PD's isolation score for two copies in different child domains. */
   readonly pairScore: number;
   readonly single: boolean;
-  readonly groups: readonly Group[];
+  readonly groups: readonly ShapeGroup[];
 }
 
 /** The sibling domains that have the same shape. */
-export interface Group {
+export interface ShapeGroup {
   readonly shape: Shape;
   readonly count: number;
   /**
@@ -51,9 +51,9 @@ export interface Group {
   readonly unlabelledScore: number | undefined;
 }
 
-export type Shape = Pool | Split;
+export type Shape = StorePool | Split;
 
-/** A child of a split that is being built. Equal children become one `Group`. */
+/** A child of a split that is being built. Equal children become one `ShapeGroup`. */
 export interface SplitChild {
   readonly shape: Shape;
   readonly unlabelledScore: number | undefined;
@@ -63,7 +63,7 @@ export interface SplitChild {
 export class Shapes {
   private readonly cache = new Map<string, Shape>();
 
-  pool(machines: readonly MachineStores[], single: boolean): Pool {
+  pool(machines: readonly MachineStores[], single: boolean): StorePool {
     const sorted = machines.filter(({ stores }) => stores > 0).sort(compareMachines);
     const stores = sorted.reduce((sum, machine) => sum + machine.stores, 0);
     const room = single ? Math.min(1, stores) : stores;
@@ -99,7 +99,7 @@ function runLengths(sorted: readonly string[]): string {
   return [...groupBy(sorted, (item) => item)].map(([item, { length }]) => `${item}x${length}`).join(' ');
 }
 
-function groupEqualChildren(children: readonly SplitChild[]): Group[] {
+function groupEqualChildren(children: readonly SplitChild[]): ShapeGroup[] {
   const equalChildren = groupBy(
     children,
     ({ shape, unlabelledScore }) => `${shape.id} ${unlabelledScore ?? ''}`,

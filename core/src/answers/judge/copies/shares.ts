@@ -15,7 +15,7 @@ export interface Shares {
 }
 
 /** The number of copies of a Region that PD placed, and the number that the rules require. */
-export interface Copies {
+export interface PlacedCopies {
   readonly placed: number;
   readonly replicas: number;
 }
@@ -32,7 +32,7 @@ export function copiesToBreakQuorum(placed: number): number {
 }
 
 /** Returns the affected fractions of Regions. `chances[x]` is the probability that x copies are on failed stores. */
-export function sharesOf(chances: readonly number[], { placed, replicas }: Copies): Shares {
+export function sharesOf(chances: readonly number[], { placed, replicas }: PlacedCopies): Shares {
   const shareWhere = (isCounted: (failedCount: number) => boolean) =>
     roundShare(
       chances.reduce((total, chance, failedCount) => total + (isCounted(failedCount) ? chance : 0), 0),

@@ -9,10 +9,10 @@
 
 import { cached } from '../../../base/collections/maps';
 import { type Candidates, type DomainGroup, type DrawWeights, drawWeightsOf, selectionOf } from './selection';
-import type { Group, Shape, Split } from './shape';
+import type { Shape, ShapeGroup, Split } from './shape';
 
 /** The distribution of a domain's copies among its child domains once PD has settled. */
-export interface Spread {
+export interface CopySpread {
   /** For each group, the number of copies that each of its domains holds for certain. */
   readonly fixed: readonly number[];
   /** The groups that take part in a random draw for the extra copies. */
@@ -38,13 +38,13 @@ export interface FreeGroup extends Candidates {
  * pkg/core/store.go DistinctScore, pkg/schedule/checker/replica_strategy.go.
  */
 export class Spreads {
-  private readonly spreadCache = new Map<string, Spread>();
+  private readonly spreadCache = new Map<string, CopySpread>();
   private readonly drawWeightsCache = new Map<string, DrawWeights>();
   private readonly scoreCache = new Map<string, number>();
   private readonly isEvenCache = new Map<string, boolean>();
   private readonly areLoadsKnownCache = new Map<string, boolean>();
 
-  of(split: Split, copies: number): Spread {
+  of(split: Split, copies: number): CopySpread {
     return cached(this.spreadCache, `${split.id} ${copies}`, () => spread(split, copies, this));
   }
 
@@ -122,7 +122,7 @@ export class Spreads {
     cache: Map<string, boolean>,
     shape: Shape,
     copies: number,
-    holdsHere: (spread: Spread, split: Split) => boolean,
+    holdsHere: (spread: CopySpread, split: Split) => boolean,
     holdsForChild: (child: Shape, count: number) => boolean,
   ): boolean {
     if (shape.kind === 'pool') return true;
@@ -188,7 +188,7 @@ function pairs(count: number): number {
   return (count * (count - 1)) / 2;
 }
 
-function spread(split: Split, copies: number, spreads: Spreads): Spread {
+function spread(split: Split, copies: number, spreads: Spreads): CopySpread {
   const fixed = split.groups.map(() => 0);
   const indexes = [...split.groups.keys()];
   const isLabelled = (index: number) => split.groups[index]?.unlabelledScore === undefined;
@@ -202,7 +202,7 @@ function spread(split: Split, copies: number, spreads: Spreads): Spread {
   return spreadInRounds(split, fixed, labelledGroups, Math.min(wanted, room), spreads);
 }
 
-function roomOf(group: Group | undefined): number {
+function roomOf(group: ShapeGroup | undefined): number {
   return group === undefined ? 0 : group.count * group.shape.room;
 }
 
@@ -216,7 +216,7 @@ function spreadInRounds(
   among: readonly number[],
   copies: number,
   spreads: Spreads,
-): Spread {
+): CopySpread {
   let copiesLeft = copies;
   for (let round = 1; copiesLeft > 0; round++) {
     const groupsWithRoom = among.filter((index) => (split.groups[index]?.shape.room ?? 0) >= round);
@@ -230,7 +230,7 @@ function spreadInRounds(
 }
 
 /** Returns a spread that leaves nothing to chance. */
-function certainSpread(fixed: readonly number[]): Spread {
+function certainSpread(fixed: readonly number[]): CopySpread {
   return { fixed, free: [], take: 0, even: true };
 }
 
@@ -241,7 +241,7 @@ function lastRound(
   groupsWithRoom: readonly number[],
   copies: number,
   spreads: Spreads,
-): Spread {
+): CopySpread {
   const gainOf = (index: number) => {
     const shape = split.groups[index]?.shape;
     const count = fixed[index] ?? 0;
@@ -266,7 +266,7 @@ function spreadByDraw(
   fixed: readonly number[],
   among: readonly number[],
   take: number,
-): Spread {
+): CopySpread {
   const members = among.flatMap((index): (DomainGroup & { readonly index: number })[] => {
     const group = split.groups[index];
     if (group === undefined) return [];

@@ -3,7 +3,7 @@
 import { cached } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
-import type { Rule } from '../../../engines/placement/model/rule';
+import type { PdRule } from '../../../engines/placement/model/rule';
 import { isForTiflash, tikvRulesKey } from '../../../model/description/classes';
 import type { Description } from '../../../model/description/describe';
 import { schemaRulesOf } from '../../../model/description/placement/schema-rules';
@@ -28,7 +28,7 @@ export const placedDataIn = remembered((models: Models): PlacedData | undefined 
   // A dump has one model for all classes.
   const dataClasses = survivalClasses(described);
   const ofClasses = main.copysets ? dataClasses.map((dataClass) => modelUnder(main, dataClass)) : models;
-  const indexOf = (rules: readonly Rule[]) =>
+  const indexOf = (rules: readonly PdRule[]) =>
     ofClasses.findIndex(({ dataClass }) => tikvRulesKey(dataClass) === tikvRulesKey({ rules }));
   // Data whose rules PD refuses stays under those of the main class.
   const refusedShare = sum(dataClasses.map(({ rules, share }) => (indexOf(rules) < 0 ? share : 0)));

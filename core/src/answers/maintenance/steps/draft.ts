@@ -3,7 +3,7 @@
 import type { Wording } from '../../../base/messages/message';
 import type { ClusterAccess } from '../../actions/action';
 
-export interface Draft {
+export interface WaveStepDraft {
   readonly title: Wording;
   /** The commands. Each runs only if those before it have succeeded. */
   readonly chain: readonly string[];

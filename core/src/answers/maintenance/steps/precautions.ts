@@ -7,8 +7,8 @@ import type { ClusterAccess } from '../../actions/action';
 import { objectCommand, patchObject } from '../../actions/kubectl';
 import { setPdSetting } from '../../actions/pd-settings';
 import { withOutputCheck } from '../../actions/shell';
-import { isPaused, precautionsOf, type Work } from '../work';
-import type { Draft } from './draft';
+import { isPaused, type MaintenanceWork, precautionsOf } from '../work';
+import type { WaveStepDraft } from './draft';
 
 const messages = {
   raise: tr('Raise max-store-down-time from {from} to {to}, so that PD does not replace a stopped store.'),
@@ -29,10 +29,10 @@ const messages = {
 
 /** A setting that the work changes for its duration. */
 export interface Precaution {
-  readonly take: (access: ClusterAccess) => Draft;
+  readonly take: (access: ClusterAccess) => WaveStepDraft;
   /** Returns the commands that fail unless the setting is in force. Each wave runs them before it stops anything. */
   readonly expect: (access: ClusterAccess) => string[];
-  readonly undo: (access: ClusterAccess) => Draft;
+  readonly undo: (access: ClusterAccess) => WaveStepDraft;
 }
 
 const minuteMs = 60_000;
@@ -69,7 +69,7 @@ function longerDownTime(fromMs: number, toMs: number): Precaution {
 }
 
 /** `spec.paused` covers every component, and has one former value. Source: TiDB Operator, pkg/manager/member. */
-function pausedOperator({ described }: Work): Precaution {
+function pausedOperator({ described }: MaintenanceWork): Precaution {
   const objects = manifestsOf(described.source.cluster).filter(
     ({ kind, sets }) => kind === 'tidbcluster' && !sets.some(isPaused),
   );
@@ -102,7 +102,7 @@ function pausedOperator({ described }: Work): Precaution {
 }
 
 /** Returns the precautions in the order in which they are taken. */
-export function precautionsFor(work: Work): Precaution[] {
+export function precautionsFor(work: MaintenanceWork): Precaution[] {
   const { downTime, pausesFailover } = precautionsOf(work);
   return [
     ...(pausesFailover ? [pausedOperator(work)] : []),

@@ -9,15 +9,15 @@ import { namedInstance } from '../../actions/planned-stop/names';
 import { accessForObject, contextsOfManifests, scopeFlags } from '../../actions/pods';
 import { variableName, wordOrVariable } from '../../actions/shell';
 import { commandTargetOf } from '../../diagnosis/advice/command-target';
-import type { Work } from '../work';
+import type { MaintenanceWork } from '../work';
 
-export interface Reach {
+export interface CommandReach {
   readonly named: (node: Node) => NamedNode;
   /** Returns the access through a PD member that runs while these nodes are stopped. */
   readonly without: (stopped: readonly Node[]) => ClusterAccess;
 }
 
-export function reachOf({ described, down }: Work): Reach {
+export function reachOf({ described, down }: MaintenanceWork): CommandReach {
   const written = described.source.cluster;
   const instances = new Map(written.instances.map((instance) => [instance.id, instance]));
   const { pdAddress: _, ...target } = commandTargetOf(described, []);

@@ -18,11 +18,11 @@ import {
 } from '../../actions/planned-stop/stop';
 import { setupInOrder } from '../../actions/setup';
 import { chained } from '../../actions/shell';
-import type { Machine } from '../machines';
-import type { PlannedWave, Work } from '../work';
-import type { Draft } from './draft';
+import type { MaintainedMachine } from '../machines';
+import type { MaintenanceWork, PlannedWave } from '../work';
+import type { WaveStepDraft } from './draft';
 import { precautionsFor } from './precautions';
-import { type Reach, reachOf } from './reach';
+import { type CommandReach, reachOf } from './reach';
 
 const titles = {
   stop: tr('Check the running cluster, move any leaders away, and stop {names}.'),
@@ -64,7 +64,7 @@ const cautions = {
 
 /** What the steps of one wave are written from. */
 interface Wave {
-  readonly machines: readonly Machine[];
+  readonly machines: readonly MaintainedMachine[];
   readonly stop: PlannedStop;
   readonly access: ClusterAccess;
   readonly nodes: readonly string[];
@@ -72,11 +72,11 @@ interface Wave {
 
 const maxNames = 3;
 
-const isDrained = ({ kind, isWhole }: Machine) => kind === 'node' && isWhole;
+const isDrained = ({ kind, isWhole }: MaintainedMachine) => kind === 'node' && isWhole;
 /** Returns true if the machine's nodes stay off until they are started. */
-const staysOff = (machine: Machine) => machine.kind === 'machine' || isDrained(machine);
+const staysOff = (machine: MaintainedMachine) => machine.kind === 'machine' || isDrained(machine);
 
-function namesOf(machines: readonly Machine[]): Message {
+function namesOf(machines: readonly MaintainedMachine[]): Message {
   return abbreviatedList(
     machines.flatMap(({ name, nodes, isWhole }) => (isWhole ? name : nodes.map(({ id }) => id))),
     maxNames,
@@ -87,7 +87,7 @@ function those(...rows: readonly (readonly [applies: boolean | undefined, Templa
   return rows.flatMap(([applies, template]) => (applies ? message(template) : []));
 }
 
-function waveOf({ machines, pinsLeaders }: PlannedWave, reach: Reach, awaitsSync: boolean): Wave {
+function waveOf({ machines, pinsLeaders }: PlannedWave, reach: CommandReach, awaitsSync: boolean): Wave {
   const nodes = machines.flatMap((machine) => machine.nodes);
   const drained = machines
     .filter(isDrained)
@@ -100,7 +100,7 @@ function waveOf({ machines, pinsLeaders }: PlannedWave, reach: Reach, awaitsSync
   };
 }
 
-function stopStep({ machines, stop, access, nodes }: Wave, guards: readonly string[]): Draft {
+function stopStep({ machines, stop, access, nodes }: Wave, guards: readonly string[]): WaveStepDraft {
   const has = (...roles: string[]) => stop.nodes.some(({ role }) => roles.includes(role));
   const isTiup = access.platform === 'tiup';
   const drains = machines.filter(isDrained);
@@ -134,7 +134,7 @@ function workSteps(
   { machines, access }: Wave,
   forMs: number,
   volumes: ReadonlyMap<string, VolumeKind>,
-): Draft[] {
+): WaveStepDraft[] {
   const stopped = machines.filter(staysOff);
   if (stopped.length === 0) return [];
   const nodes = stopped.flatMap((machine) => machine.nodes.map(({ id }) => id));
@@ -152,7 +152,7 @@ function workSteps(
   ];
 }
 
-function startStep({ machines, stop, access, nodes }: Wave, skipsSync: boolean): Draft {
+function startStep({ machines, stop, access, nodes }: Wave, skipsSync: boolean): WaveStepDraft {
   const hasTikv = stop.nodes.some(({ role }) => role === 'tikv');
   const drains = machines.filter(isDrained);
   const title =
@@ -176,7 +176,7 @@ function startStep({ machines, stop, access, nodes }: Wave, skipsSync: boolean):
   };
 }
 
-function draftsOf(work: Work): Draft[][] {
+function draftsOf(work: MaintenanceWork): WaveStepDraft[][] {
   const { described, down, forMs } = work;
   const reach = reachOf(work);
   const precautions = precautionsFor(work);
@@ -203,7 +203,7 @@ function draftsOf(work: Work): Draft[][] {
 }
 
 /** Returns one list of steps for each wave. A shell function is defined in the first step that needs it. */
-export function waveSteps(work: Work): Unrendered<NextStep>[][] {
+export function waveSteps(work: MaintenanceWork): Unrendered<NextStep>[][] {
   const waves = draftsOf(work);
   const scripts = setupInOrder(
     waves

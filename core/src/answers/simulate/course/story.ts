@@ -5,7 +5,7 @@
  */
 
 import { majority } from '../../../base/facts/majority';
-import { type Arguments, message, type Template, tr } from '../../../base/messages/message';
+import { type MessageArguments, message, type Template, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
 import type { Region } from '../../../engines/placement/model/region';
@@ -232,7 +232,7 @@ class Replay {
     });
   }
 
-  private say(tMs: number, by: Entry['by'], template: Template, args: Arguments = {}): void {
+  private say(tMs: number, by: Entry['by'], template: Template, args: MessageArguments = {}): void {
     const leader = this.names(this.leader === undefined ? [] : [this.leader]);
     this.log.push({ tMs, by, text: message(template, { leader, ...args }) });
   }

@@ -11,7 +11,7 @@ import type { Description } from '../../../model/description/describe';
 import { serviceWithout } from '../../../model/description/failures/service';
 import type { Cut } from '../../../model/network/cuts';
 import type { PdSeat } from '../../../model/network/leaders-after-cut';
-import type { Origin, Reach } from '../../../model/network/reach';
+import type { Reach, RequestOrigin } from '../../../model/network/reach';
 import { byName } from '../../../model/network/sites';
 import type { NextStep } from '../../../model/results/next-step';
 import { stopsService } from '../../../model/results/service';
@@ -136,7 +136,7 @@ function overloadOf(described: Description, reach: Reach, seats: readonly PdSeat
   ];
 }
 
-function originsThatServe({ origins, failingAt }: Reach, seats: readonly PdSeat[]): Origin[] {
+function originsThatServe({ origins, failingAt }: Reach, seats: readonly PdSeat[]): RequestOrigin[] {
   return origins.filter((origin) => failingAt([origin], seats).high === 0);
 }
 

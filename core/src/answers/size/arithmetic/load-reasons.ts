@@ -7,7 +7,7 @@ import { printShare } from '../../../base/units/print';
 import { keepsRepairRoom } from '../../../input/formats/plan/plan';
 import { placedFleetOf } from '../../../model/capacity/assumed-domains';
 import type { Description } from '../../../model/description/describe';
-import type { Purchase, Reason } from '../../../model/results/remedy';
+import type { PurchaseLine, Reason } from '../../../model/results/remedy';
 import type { Component } from '../../../model/results/resource';
 import { countedName } from '../../../model/sizing/components';
 import { countersOf } from '../count-nodes';
@@ -44,7 +44,7 @@ type Cause = Pick<Order, 'component' | 'because' | 'short'>;
 interface Causes {
   /** The orders of today's cluster. */
   readonly present: readonly Cause[];
-  readonly purchases: readonly Pick<Purchase, 'component' | 'resource'>[];
+  readonly purchases: readonly Pick<PurchaseLine, 'component' | 'resource'>[];
   /** The orders that give the remedy's counts. */
   readonly ordered: readonly Cause[];
 }

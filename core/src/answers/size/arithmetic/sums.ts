@@ -4,7 +4,7 @@ import { type Message, message, tr, verbatim, type Wording } from '../../../base
 import { printBytes, printHardwareBytes, printNumber, printShare } from '../../../base/units/print';
 import { dataAmount, dataUnitOf, printGrowthInDataUnit } from '../../../model/sizing/data-unit';
 import { familiesOf } from '../../../model/sizing/families';
-import type { Series } from '../../../model/sizing/forecast/forecast';
+import type { ForecastSeries } from '../../../model/sizing/forecast/forecast';
 import { growsByBytes } from '../../../model/sizing/forecast/rates';
 import { fillGrowthOf, statedFillOf } from '../../../model/sizing/measured/stated-fill';
 import { isMeasured } from '../needs';
@@ -82,7 +82,7 @@ export function demandSum(row: FleetUse, month: number): Message {
     : message(isDeadline ? terms.inTime : terms.inAll, { total });
 }
 
-function grown(left: Message, factor: number, series?: Series): Message {
+function grown(left: Message, factor: number, series?: ForecastSeries): Message {
   const template = series?.events.length ? terms.withEvents : terms.growth;
   return isSame(factor, 1) ? left : message(template, { left, factor: printNumber(factor) });
 }

@@ -11,7 +11,7 @@ import { type Resource, resourceNames } from '../../../model/results/resource';
 import { dateAfter, monthName } from '../../../model/results/size/dates';
 import { countedName } from '../../../model/sizing/components';
 import { dataUnitOf } from '../../../model/sizing/data-unit';
-import type { Forecast, Series } from '../../../model/sizing/forecast/forecast';
+import type { Forecast, ForecastSeries } from '../../../model/sizing/forecast/forecast';
 import { peakDayOf } from '../../../model/sizing/forecast/growing';
 import type { FleetUse } from './fleet-use';
 import { useSum } from './sums';
@@ -50,16 +50,21 @@ export function countedNodes({ count, worst }: FleetUse): Message {
 }
 
 /** Returns a topic with the month in which its demand is highest, such as `disk space in December 2027`. */
-export function inMonth(topic: Message, series: Series, horizon: number, today: string | undefined): Message {
+export function inMonth(
+  topic: Message,
+  series: ForecastSeries,
+  horizon: number,
+  today: string | undefined,
+): Message {
   return message(messages.inMonth, { resource: topic, when: peakMonth(series, horizon, today) });
 }
 
 /** Returns the series with which the demand for a resource grows. */
-export function seriesOf({ data, queries }: Forecast, resource: Resource): Series {
+export function seriesOf({ data, queries }: Forecast, resource: Resource): ForecastSeries {
   return resource === 'disk-space' || resource === 'regions' || resource === 'restore' ? data : queries;
 }
 
-function peakMonth(series: Series, horizon: number, today: string | undefined): Wording {
+function peakMonth(series: ForecastSeries, horizon: number, today: string | undefined): Wording {
   const day = peakDayOf(series, horizon);
   return day === undefined || today === undefined
     ? monthName({ month: horizon, date: dateAfter(today, horizon) })

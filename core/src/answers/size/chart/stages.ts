@@ -33,7 +33,7 @@ export interface Course {
   readonly horizon: number;
 }
 
-export interface Stage {
+export interface ChartStage {
   readonly step: Omit<LimitStep, 'limit' | 'deadline'>;
   readonly described: Description;
   /** The machines at each site. Undefined for those that the cluster has. */
@@ -49,7 +49,7 @@ export interface Stage {
 const arrivalOf = ({ daysLeft, daysToOrder }: Deadline) => daysLeft - Math.min(0, daysToOrder);
 
 /** Returns the stages of a component, the earliest first. */
-export function stagesOf({ today, changed, addsNodes, horizon }: Course, charted: Charted): Stage[] {
+export function stagesOf({ today, changed, addsNodes, horizon }: Course, charted: Charted): ChartStage[] {
   const { component, resource } = charted;
   const orderIn = (described: Description) =>
     ordersOf(described, horizon).find((order) => order.component === component);
@@ -119,7 +119,7 @@ const maxExponent = 40_000;
  * Returns the factor by which the load of the judged day could grow before the stage lacks the resource. It is rounded
  * down, but never across 1, so the limit lies between the use of a deadline and that of the next day.
  */
-export function headroomFactor(stage: Stage, { component, resource }: Charted): number {
+export function headroomFactor(stage: ChartStage, { component, resource }: Charted): number {
   const { described, counts, judgedDay } = stage;
   const { demand } = described;
   const search = countersOf(described, demand).find((one) => one.component === component)?.search;

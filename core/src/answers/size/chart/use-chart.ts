@@ -11,7 +11,7 @@ import { instancesOf } from '../../../model/sizing/components';
 import { dataUnitOf } from '../../../model/sizing/data-unit';
 import { type Demand, withForecast } from '../../../model/sizing/demand';
 import { turningDays } from '../../../model/sizing/forecast/growing';
-import { atEachEnd, type End } from '../../../model/sizing/intervals';
+import { atEachEnd, type IntervalEnd } from '../../../model/sizing/intervals';
 import { statedFillOf } from '../../../model/sizing/measured/stated-fill';
 import type { KeptHistory } from '../../../workspace/tree/history';
 import { seriesOf } from '../arithmetic/table';
@@ -134,7 +134,7 @@ function linesOf(
 function amountReader({ demand: { subject } }: Description, charted: Charted) {
   const nodes = instancesOf(subject.cluster, charted.component).length;
   const fill = statedFillOf(subject);
-  return ({ works }: Demand, day: number, end: End, factor = 1): number => {
+  return ({ works }: Demand, day: number, end: IntervalEnd, factor = 1): number => {
     const own = works.filter(isSame(charted));
     const [work] = own;
     const amounts = [work, own.find(({ isDeadline }) => isDeadline)].map(

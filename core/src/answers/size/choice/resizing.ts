@@ -11,7 +11,7 @@ import type { Component } from '../../../model/results/resource';
 import { countersOf } from '../count-nodes';
 import { plannedMonths } from '../schedule/period';
 import { growthKey } from '../search';
-import { type Counts, type Site, sitesOf } from '../sites';
+import { type Counts, type NodeSet, sitesOf } from '../sites';
 import { orderedCountsOf, ordersOf } from '../verdict/accepted-orders';
 import { intendedShares, type MachineStep, machineSteps } from './steps';
 
@@ -23,7 +23,7 @@ export function growingSteps(
   described: Description,
   component: Component,
   limit: number,
-  isWanted = (_: Site) => true,
+  isWanted = (_: NodeSet) => true,
 ): MachineStep[] {
   const fleet = likelyFleetOf(described);
   const present = sitesOf(fleet, component, true);

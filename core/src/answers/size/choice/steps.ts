@@ -4,7 +4,7 @@ import { groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
 import { isMachineLevel, isWithinZone } from '../../../input/cluster/level-names';
 import { type Fleet, pathOf, processesOf } from '../../../model/capacity/fleet';
-import { type Counts, type Site, zoneReader } from '../sites';
+import { type Counts, type NodeSet, zoneReader } from '../sites';
 
 export interface MachineStep {
   /** The number of nodes relative to today. Negative for fewer. */
@@ -22,7 +22,7 @@ export interface MachineStep {
  */
 export function* machineSteps(
   fleet: Fleet,
-  sites: readonly Site[],
+  sites: readonly NodeSet[],
   sign: 1 | -1,
   limit: number,
   ordered?: Counts,
@@ -35,9 +35,9 @@ export function* machineSteps(
     sign < 0 && Math.max(...sizes) - Math.min(...sizes) > 1
       ? new Map(counts)
       : intendedShares(fleet, candidates);
-  const countOf = (site: Site) => counts.get(site) ?? 0;
-  const rankOf = (site: Site) => (sign * countOf(site) + 1) / (shares?.get(site) ?? 1);
-  const isOrdered = (site: Site) => countOf(site) < (ordered?.get(site) ?? 0);
+  const countOf = (site: NodeSet) => counts.get(site) ?? 0;
+  const rankOf = (site: NodeSet) => (sign * countOf(site) + 1) / (shares?.get(site) ?? 1);
+  const isOrdered = (site: NodeSet) => countOf(site) < (ordered?.get(site) ?? 0);
   const nextSite = () =>
     (sites.some(isOrdered) ? sites.filter(isOrdered) : candidates)
       .filter((site) => countOf(site) + sign >= 0)
@@ -54,7 +54,7 @@ export function* machineSteps(
 }
 
 /** Leaves out the stores that no placement rule uses, because more of them would stay empty. */
-function usefulSites(sites: readonly Site[]): readonly Site[] {
+function usefulSites(sites: readonly NodeSet[]): readonly NodeSet[] {
   const withData = sites.filter(({ model, component }) =>
     processesOf(model, component).some(({ rules }) => rules.length > 0),
   );
@@ -65,7 +65,7 @@ function usefulSites(sites: readonly Site[]): readonly Site[] {
  * Returns the relative sizes that the sites should keep, or undefined if they should be equal. Sites differ on purpose
  * if they are cities, or tiers with different data or different numbers of copies.
  */
-export function intendedShares(fleet: Fleet, sites: readonly Site[]): Counts | undefined {
+export function intendedShares(fleet: Fleet, sites: readonly NodeSet[]): Counts | undefined {
   if (sites.every(({ present }) => present === 0)) return undefined;
   if (hasUnequalCities(fleet)) return new Map(sites.map((site) => [site, site.present]));
   const tiers = [...groupBy(sites, ({ tier }) => tier).values()];
@@ -100,7 +100,7 @@ function hasUnequalCities({ groups }: Fleet): boolean {
 }
 
 /** Returns how many nodes a site gains if it has `count` machines. A machine may run several nodes. */
-function nodeDeltaAt({ present, model, component, removed }: Site, count: number): number {
+function nodeDeltaAt({ present, model, component, removed }: NodeSet, count: number): number {
   return count >= present
     ? (count - present) * processesOf(model, component).length
     : -sum(

@@ -14,7 +14,7 @@ import {
   printThousands,
 } from '../../../base/units/print';
 import type { Description } from '../../../model/description/describe';
-import type { HeadroomLimit, Holding } from '../../../model/results/size-result';
+import type { CapacityStatement, HeadroomLimit } from '../../../model/results/size-result';
 import { componentNames } from '../../../model/sizing/components';
 import { assumedCores } from '../../../model/sizing/core-pools';
 import { dataRange, dataUnitOf } from '../../../model/sizing/data-unit';
@@ -62,11 +62,15 @@ const messages = {
 const assumedDiskText = printBytes(advisedShapes.physical.tikv.diskBytes);
 
 /** Returns the holdings of TiKV, TiDB and TiFlash. A component has none if its load is known. */
-export const holdingsOf = remembered((described: Description): Unrendered<Holding>[] => {
+export const holdingsOf = remembered((described: Description): Unrendered<CapacityStatement>[] => {
   const { demand } = described;
   const { workload, shapes, isTikvAlone } = demand.subject;
   if (!canTellHoldings(described)) return [];
-  const holding = (component: 'tikv' | 'tidb', of: Holding['of'], words: HoldingWords | undefined) =>
+  const holding = (
+    component: 'tikv' | 'tidb',
+    of: CapacityStatement['of'],
+    words: HoldingWords | undefined,
+  ) =>
     words === undefined ? [] : [{ component, of, assumed: assumedTexts(described, component), ...words }];
   const server = isTikvAlone ? 'tikv' : 'tidb';
   const lacksQps = shapes[server].count > 0 && !workload.knowsQueries && !knowsLoad(demand, server);

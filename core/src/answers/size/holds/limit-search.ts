@@ -1,6 +1,6 @@
 /**
  * Searches for the most data or the most QPS that the nodes in service can take. Below, "the quantity" is the data size
- * or the QPS. An `End` is the low, middle or high end of an uncertain figure.
+ * or the QPS. An `IntervalEnd` is the low, middle or high end of an uncertain figure.
  */
 
 import { cached } from '../../../base/collections/maps';
@@ -15,7 +15,7 @@ import { withoutGuessedDisks } from '../../../model/disks/account/stated-disks';
 import type { HeadroomLimit } from '../../../model/results/size-result';
 import { roleOf } from '../../../model/sizing/components';
 import type { Demand } from '../../../model/sizing/demand';
-import { type End, lazyInterval } from '../../../model/sizing/intervals';
+import { type IntervalEnd, lazyInterval } from '../../../model/sizing/intervals';
 
 export interface LimitSearch {
   /** The present quantity, if the files give it. */
@@ -178,7 +178,7 @@ function atEnd(
   described: Description,
   near: Trial,
   lines: readonly UseLine[],
-  end: End,
+  end: IntervalEnd,
   way: RepairWay,
 ): number {
   const usagesAtEnd = usagesOf(described, near.demand, end === 'low' ? 'high' : 'low', way);
@@ -231,7 +231,12 @@ function useOf(usage: Shortfall | undefined): number {
 const usageCache = rememberedPair((_: Description, _demand: Demand) => new Map<string, Trial['usages']>());
 
 /** Returns the uses of a trial by their keys. */
-export function usagesOf(described: Description, demand: Demand, end: End, way: RepairWay): Trial['usages'] {
+export function usagesOf(
+  described: Description,
+  demand: Demand,
+  end: IntervalEnd,
+  way: RepairWay,
+): Trial['usages'] {
   return cached(usageCache(described, demand), `${end} ${way}`, () =>
     knownUsages(described, demand, end, way),
   );
@@ -241,7 +246,7 @@ export function usagesOf(described: Description, demand: Demand, end: End, way: 
 function knownUsages(
   described: Description,
   demand: Demand,
-  end: End,
+  end: IntervalEnd,
   way: RepairWay,
 ): Map<string, Shortfall> {
   const { shapes } = demand.subject;

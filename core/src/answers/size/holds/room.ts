@@ -10,7 +10,7 @@ import { placedAllUp, situationAllUp, situationBehind, usagesAllUp } from '../..
 import { type Disks, disksIn, replicasOn } from '../../../model/capacity/limit/tikv-disks';
 import type { Description } from '../../../model/description/describe';
 import { diskWorkOf } from '../../../model/sizing/demand';
-import { type End, lazyInterval } from '../../../model/sizing/intervals';
+import { type IntervalEnd, lazyInterval } from '../../../model/sizing/intervals';
 import { dataLimitOf } from '../headroom';
 import type { FoundLimit } from './limit-search';
 
@@ -83,7 +83,7 @@ export function inMysql({ limit: { most }, demand, scale }: FoundLimit): Interva
     dataFrom === 'sizeOnDisk' ||
     (plan?.formulas.some(({ name }) => name === 'compression_ratio') && tables.length > 0);
   const work = diskWorkOf(demand, 'tikv');
-  const dataAt = (end: End) =>
+  const dataAt = (end: IntervalEnd) =>
     work && isMeasured && dataFrom !== 'innodbSize'
       ? ((scale * work.amount(today, demand.subject.stores)) / work.copies) * dataPerDiskByte[end]
       : most[end];

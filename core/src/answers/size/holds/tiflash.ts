@@ -10,7 +10,7 @@ import type { Unrendered } from '../../../base/messages/rendered';
 import { printBytes, printEstimatedBytes, printHardwareBytes, printNumber } from '../../../base/units/print';
 import { spaceBudgetsOf } from '../../../model/budgets/disk/space';
 import type { Description } from '../../../model/description/describe';
-import type { Holding } from '../../../model/results/size-result';
+import type { CapacityStatement } from '../../../model/results/size-result';
 import { instancesOf } from '../../../model/sizing/components';
 import { familiesOf } from '../../../model/sizing/families';
 import { computeCacheBytes } from '../../../model/sizing/tiflash/compute-cache';
@@ -44,7 +44,7 @@ const trialBytes = 1e12;
 const usualReplicas = 2;
 
 /** Returns one holding for each kind of TiFlash node that the cluster has. Empty if TiFlash's data is known. */
-export function tiflashHoldings(described: Description): Unrendered<Holding>[] {
+export function tiflashHoldings(described: Description): Unrendered<CapacityStatement>[] {
   const { subject, sheet } = described.demand;
   if (subject.shapes.tiflash.count === 0 || sheet.value('tiflash_storage')?.mid) return [];
   const kinds = [

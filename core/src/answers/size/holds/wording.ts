@@ -3,11 +3,11 @@
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
 import type { Instance } from '../../../input/cluster/cluster';
-import type { HeadroomLimit, Holding } from '../../../model/results/size-result';
+import type { CapacityStatement, HeadroomLimit } from '../../../model/results/size-result';
 import { namesOf } from './arithmetic';
 
 /** The words of a holding, without what it is about. */
-export type HoldingWords = Omit<Unrendered<Holding>, 'component' | 'of' | 'assumed'>;
+export type HoldingWords = Omit<Unrendered<CapacityStatement>, 'component' | 'of' | 'assumed'>;
 
 export const sharedWords = {
   about: tr('about {value}'),

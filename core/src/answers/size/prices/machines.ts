@@ -19,7 +19,7 @@ import { componentOf, instancesOf, machineOf, roleOf } from '../../../model/sizi
 import { givenValue } from '../../../model/sizing/given';
 import type { Subject } from '../../../model/sizing/subject';
 import type { Order } from '../order';
-import { type Offer, offerForFirst, offerForNodes } from './offers';
+import { type CloudOffer, offerForFirst, offerForNodes } from './offers';
 import { scheduledNodes } from './scheduled-nodes';
 
 /** A group of `count` equal machines, each of which runs the components in `runs`. */
@@ -27,7 +27,7 @@ interface PricedMachines {
   readonly count: number;
   readonly runs: readonly Component[];
   /** Returns what a price list offers for one of them. Undefined for a Pod that needs no machine of its own. */
-  readonly offer: (list: PriceList, plan?: Plan) => Offer | undefined;
+  readonly offer: (list: PriceList, plan?: Plan) => CloudOffer | undefined;
 }
 
 export type Sized = Pick<Order, 'component' | 'each'>;
@@ -120,7 +120,7 @@ export function billedMachines({ cluster, plan }: Subject, orders: readonly Size
 }
 
 /** Returns the offer for the machine of these nodes. A Pod that sizing does not count runs beside the others. */
-function machineOffer(nodes: readonly Instance[], list: PriceList): Offer | undefined {
+function machineOffer(nodes: readonly Instance[], list: PriceList): CloudOffer | undefined {
   return nodes.some((node) => node.host ?? componentOf(node)) ? rememberedOffer(nodes, list) : undefined;
 }
 
@@ -130,7 +130,11 @@ const rememberedOffer = rememberedPair((nodes: readonly Instance[], list: PriceL
 });
 
 /** Returns one offer for each type among the listed machines whose price comes from the plan's list. */
-export function listedOffers(cluster: Cluster, plan: Plan | undefined, list = priceListOf(plan)): Offer[] {
+export function listedOffers(
+  cluster: Cluster,
+  plan: Plan | undefined,
+  list = priceListOf(plan),
+): CloudOffer[] {
   const offers = listedMachines(cluster).flatMap(
     (machine) =>
       (list && !payersOf(machine).some((one) => payerPrice(plan, one)) && machine.offer(list)) || [],

@@ -43,7 +43,7 @@ export function volumeFor(list: PriceList, bytes: number, wanted: Partial<Volume
 }
 
 /** An instance type, and its price in USD an hour with its volumes. The price is undefined if the list has none. */
-export interface Offer {
+export interface CloudOffer {
   readonly name: string;
   readonly hourly: number | undefined;
   /** True if the type has volumes that are priced as a kind that it cannot use. */
@@ -87,7 +87,7 @@ export function offerFor(
   { cores, memoryBytes }: Pick<MachineType, 'cores' | 'memoryBytes'>,
   disks: readonly Disk[],
   stated?: MachineType,
-): Offer {
+): CloudOffer {
   const statedPrice = stated && hourlyPriceOf(list, stated);
   if (stated && statedPrice === undefined) return { name: stated.name, hourly: undefined };
   const machine =
@@ -126,7 +126,7 @@ function volumesAmong(disks: readonly Disk[], localBytes: number): Disk[] {
  * Returns the offer for the machine that runs these nodes. If no file states the machine's size, it is the sum of the
  * nodes' limits, their requests, or the sizes that TiDB's documentation advises. A disk of unknown size has no price.
  */
-export function offerForNodes(list: PriceList, nodes: readonly Instance[]): Offer {
+export function offerForNodes(list: PriceList, nodes: readonly Instance[]): CloudOffer {
   const [unknownType] = nodes.flatMap(({ resources }) => resources.unknownType ?? []);
   if (unknownType !== undefined) return { name: unknownType.slice(0, 60), hourly: undefined };
   const stores = nodes.filter(({ role }) => role === 'tikv' || role === 'tiflash');
@@ -166,7 +166,7 @@ export function offerForFirst(
   plan: Plan | undefined,
   role: string,
   each: NodeMachine,
-): Offer {
+): CloudOffer {
   const { type, unknownType } =
     [role, 'default'].map((key) => plan?.hardware.get(key)).find((one) => one?.type ?? one?.unknownType) ??
     {};

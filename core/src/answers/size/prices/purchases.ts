@@ -12,7 +12,7 @@ import { followsHardware } from '../../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../../model/description/describe';
 import { domainOf } from '../../../model/description/nodes';
 import { type HardwareChange, type HardwareResource, printAmount } from '../../../model/difference/hardware';
-import type { Purchase } from '../../../model/results/remedy';
+import type { PurchaseLine } from '../../../model/results/remedy';
 import type { Resource } from '../../../model/results/resource';
 import { dateAfter } from '../../../model/results/size/dates';
 import type { Need } from '../../../model/results/size-result';
@@ -107,7 +107,7 @@ export function purchasesOf(
   needs: { readonly today: readonly Sized[]; readonly proposed: readonly Sized[] },
   schedule: () => readonly Delivery[],
   { horizon, today }: { readonly horizon: number; readonly today: string | undefined },
-): Unrendered<Purchase>[] {
+): Unrendered<PurchaseLine>[] {
   const described = describeCluster(proposal.cluster, proposal.plan);
   const { subject } = described.demand;
   const { ids, upgrades } = boughtIn(proposal);

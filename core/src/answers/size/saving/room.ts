@@ -19,13 +19,13 @@ const leastShare = 0.25;
 const components = ['tikv', 'tidb'] as const;
 
 /** A component that leaves some machines. */
-export interface Cut {
+export interface Reduction {
   readonly component: (typeof components)[number];
   readonly machines: number;
 }
 
 /** Returns the largest cuts that the high estimates allow. Empty if they free too little, or if the counts rest on a guess. */
-export function largestCuts(described: Description, horizon: number): Cut[] {
+export function largestCuts(described: Description, horizon: number): Reduction[] {
   const { workload, plan, shapes } = described.demand.subject;
   if (!workload.knowsData || workload.isAssumedEmpty || !workload.knowsQueries || unreadForCounts(plan))
     return [];
@@ -35,7 +35,7 @@ export function largestCuts(described: Description, horizon: number): Cut[] {
   const spareOf = ({ present, count }: Order, end: 'mid' | 'high') =>
     present - Math.max(leastNodes, count[end]);
   const cutsBy = (end: 'mid' | 'high') =>
-    components.flatMap((component): Cut[] => {
+    components.flatMap((component): Reduction[] => {
       const order = orders.find((one) => one.component === component);
       if (order === undefined || spareOf(order, 'mid') <= 0) return [];
       const steps = shrinkingSteps(described, component).filter(
@@ -57,7 +57,7 @@ export function largestCuts(described: Description, horizon: number): Cut[] {
 }
 
 /** Returns the numbers of machines that a cut may remove, the largest first. Zones that are equal today must stay equal. */
-export function evenCutsOf(described: Description, { component, machines }: Cut): number[] {
+export function evenCutsOf(described: Description, { component, machines }: Reduction): number[] {
   const areEqual = (counts: readonly number[]) => new Set(counts).size === 1;
   return shrinkingSteps(described, component)
     .slice(0, machines)
@@ -70,7 +70,7 @@ export function evenCutsOf(described: Description, { component, machines }: Cut)
 }
 
 /** Returns true if some cuts empty enough machines to be called a saving. */
-export function freesEnough(described: Description, cuts: readonly Cut[]): boolean {
+export function freesEnough(described: Description, cuts: readonly Reduction[]): boolean {
   const freed = freedNodes(described, cuts);
   return cuts.some(({ component }) => {
     const isOwn = ({ role }: Node) => role === component;
@@ -79,7 +79,7 @@ export function freesEnough(described: Description, cuts: readonly Cut[]): boole
 }
 
 /** Returns the nodes of the machines that some cuts leave empty. A machine that still runs another role saves nothing. */
-export function freedNodes(described: Description, cuts: readonly Cut[]): Node[] {
+export function freedNodes(described: Description, cuts: readonly Reduction[]): Node[] {
   const removed = cuts.flatMap(({ component, machines }) =>
     nodesToRemove(described, shrinkingSteps(described, component)[machines - 1]?.counts ?? new Map()),
   );

@@ -4,12 +4,12 @@ import { monthDays } from '../../../base/units/day';
 import { hasGrowth } from '../../../model/capacity/limit/deciding';
 import type { Resource } from '../../../model/results/resource';
 import type { Demand } from '../../../model/sizing/demand';
-import type { Counter } from '../count-nodes';
+import type { NodeCounter } from '../count-nodes';
 import type { Counts } from '../sites';
 
 /** Returns the resources that the counter's component lacks with these counts in `month`, the scarcest first. */
 export function scarceResources(
-  { component, search }: Counter,
+  { component, search }: NodeCounter,
   counts: Counts,
   demand: Demand,
   month: number,
@@ -27,7 +27,7 @@ export function scarceResources(
  * short on one day, the earlier of the `candidates` wins. By default, these are all that are lacking in `month`.
  */
 export function firstScarce(
-  counter: Counter,
+  counter: NodeCounter,
   counts: Counts,
   demand: Demand,
   month: number,

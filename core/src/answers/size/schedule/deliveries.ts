@@ -14,10 +14,10 @@ import { type Order, resourceField } from '../order';
 import { scarceResources } from './cause';
 import { deadlineIn } from './period';
 import { staysReader } from './stays';
-import { allStepsOf, type Step } from './steps';
+import { type AdditionStep, allStepsOf } from './steps';
 
 /** Nodes that arrive together and leave together. The days count from today. */
-export interface Delivery extends Omit<Step, 'count'> {
+export interface Delivery extends Omit<AdditionStep, 'count'> {
   /** `daysLeft` at the high end of the growth. */
   readonly fewestDaysLeft: number;
   /** The last day on which the nodes are needed. Absent if they stay until the horizon. */
@@ -65,7 +65,7 @@ export function givesNodesBack({ demand }: Description): boolean {
 }
 
 /** Returns one step as a delivery that stays. */
-export function deliveryOf(described: Description, { count, ...step }: Step): Delivery {
+export function deliveryOf(described: Description, { count, ...step }: AdditionStep): Delivery {
   const { component, month, more, daysLeft } = step;
   const counter = fastCountersOf(described).find((one) => one.component === component);
   const isShort = (time: number) => (counter?.count({ month: time, end: 'mid' }) ?? 0) > count - more;

@@ -11,7 +11,7 @@ import { type Description, describeCluster } from '../../../model/description/de
 import type { Expected } from '../../../model/results/size/deadline';
 import { dataAmount, dataUnitOf, printInDataUnit } from '../../../model/sizing/data-unit';
 import type { Demand } from '../../../model/sizing/demand';
-import { isExpected, type Series } from '../../../model/sizing/forecast/forecast';
+import { type ForecastSeries, isExpected } from '../../../model/sizing/forecast/forecast';
 import { storageGrowthOf } from '../../../model/sizing/forecast/growing';
 import { fillGrowthOf, statedFillOf } from '../../../model/sizing/measured/stated-fill';
 import type { Order } from '../order';
@@ -43,7 +43,7 @@ export function provenOf(described: Description): Description {
 export function expectedOf(demand: Demand, orders: readonly Order[]): Unrendered<Expected> | undefined {
   const { today, data, queries } = demand.forecast;
   if (today === undefined) return undefined;
-  const clausesOf = ({ firstDay }: Series, amounts: Amounts | undefined) =>
+  const clausesOf = ({ firstDay }: ForecastSeries, amounts: Amounts | undefined) =>
     amounts ? { ...amounts, day: printDay(addDays(today, firstDay)) } : [];
   const clauses = [clausesOf(data, dataAmounts(demand)), clausesOf(queries, queryAmounts(demand))].flat();
   if (clauses.length === 0) return undefined;

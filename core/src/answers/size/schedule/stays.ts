@@ -8,7 +8,7 @@ import type { Description } from '../../../model/description/describe';
 import type { Component } from '../../../model/results/resource';
 import { withForecast } from '../../../model/sizing/demand';
 import { type Forecast, fastForecastOf } from '../../../model/sizing/forecast/forecast';
-import { type Counter, countersOf } from '../count-nodes';
+import { countersOf, type NodeCounter } from '../count-nodes';
 import { minMonthsApart } from './steps';
 
 /** One span of a node, in days from today. It begins after `daysLeft`. Without `lastDay`, it lasts until the horizon. */
@@ -62,7 +62,7 @@ function peakCounter(
   component: Component,
   forecast: Forecast,
 ): (from: number, to: number) => number {
-  const counters = new Map<number, Counter | undefined>();
+  const counters = new Map<number, NodeCounter | undefined>();
   const counterFrom = (day: number) =>
     countersOf(described, withForecast(described.demand, forecast, day)).find(
       (one) => one.component === component,

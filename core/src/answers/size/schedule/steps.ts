@@ -15,10 +15,10 @@ import { deadlineIn } from './period';
 export const minMonthsApart = 3;
 
 /** The nodes of one component to add at one time. */
-export type Step = Omit<Addition, 'date' | 'sentence' | 'costPerMonth'>;
+export type AdditionStep = Omit<Addition, 'date' | 'sentence' | 'costPerMonth'>;
 
 /** Yields the steps of an order, the earliest first. Each is searched for only when it is asked for. */
-export function* stepsOf(described: Description, order: Order, horizon: number): Generator<Step> {
+export function* stepsOf(described: Description, order: Order, horizon: number): Generator<AdditionStep> {
   const { demand } = described;
   const { component, present, short } = order;
   if (short === null) return;
@@ -52,15 +52,23 @@ function laterCause(described: Description, order: Order, lastDay: number): Orde
   return scarceResources(counter, counts, demand, (lastDay + 1) / monthDays)[0] ?? otherwise;
 }
 
-const byDeadline = (a: Step, b: Step) => a.daysLeft - b.daysLeft || a.month - b.month;
+const byDeadline = (a: AdditionStep, b: AdditionStep) => a.daysLeft - b.daysLeft || a.month - b.month;
 
 /** Returns all steps of the orders, the earliest first. */
-export function allStepsOf(described: Description, orders: readonly Order[], horizon: number): Step[] {
+export function allStepsOf(
+  described: Description,
+  orders: readonly Order[],
+  horizon: number,
+): AdditionStep[] {
   return orders.flatMap((order) => [...stepsOf(described, order, horizon)]).sort(byDeadline);
 }
 
 /** Returns the first step of each order, the earliest first. */
-export function firstStepsOf(described: Description, orders: readonly Order[], horizon: number): Step[] {
+export function firstStepsOf(
+  described: Description,
+  orders: readonly Order[],
+  horizon: number,
+): AdditionStep[] {
   return orders
     .flatMap((order) => {
       const [first] = stepsOf(described, order, horizon);

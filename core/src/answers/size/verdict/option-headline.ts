@@ -7,7 +7,7 @@ import { lastsFor, type Remedy } from '../../../model/results/remedy';
 import { dueText } from '../../../model/results/size/dates';
 import { roleOf } from '../../../model/sizing/components';
 import type { Order } from '../order';
-import type { Step } from '../schedule/steps';
+import type { AdditionStep } from '../schedule/steps';
 import { orderHeadlines, orderText } from './order-headline';
 
 /** Each of these continues “Needs …”. */
@@ -41,7 +41,7 @@ type Shortage = Pick<Order, 'component' | 'short'>;
 
 /** What the headline of a shortage names. Without an `option`, it names the nodes of the first of the `steps`. */
 export interface OrderWording {
-  readonly steps: readonly Step[];
+  readonly steps: readonly AdditionStep[];
   readonly today: string | undefined;
   readonly option?: Remedy | undefined;
   /** The months for which the option must last. */

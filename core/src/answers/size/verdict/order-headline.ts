@@ -9,7 +9,7 @@ import { deadlineName, dueText } from '../../../model/results/size/dates';
 import type { Deadline } from '../../../model/results/size/deadline';
 import { countedName } from '../../../model/sizing/components';
 import { decidingLossOf, firstReasonOf, isOnlyOrderDue, lacksRepairRoom, type Order } from '../order';
-import type { Step } from '../schedule/steps';
+import type { AdditionStep } from '../schedule/steps';
 
 const messages = {
   now: tr('Add {nodes} now'),
@@ -44,7 +44,7 @@ const purposes = {
 };
 
 /** Converts each order into one step that adds all its nodes when the present ones end. The earliest step comes first. */
-export function wholeSteps(orders: readonly Order[]): Step[] {
+export function wholeSteps(orders: readonly Order[]): AdditionStep[] {
   return orders
     .flatMap(({ component, present, count: { mid }, short }) => {
       if (short === null) return [];
@@ -66,7 +66,7 @@ export function orderText(
 }
 
 /** Returns the steps that are ordered first: those that are due now, or else on the earliest day. A component has one at most. */
-function dueSteps(steps: readonly Step[]): Step[] {
+function dueSteps(steps: readonly AdditionStep[]): AdditionStep[] {
   const firstDay = Math.max(0, steps[0]?.daysToOrder ?? 0);
   const due = steps.filter(({ daysToOrder }) => daysToOrder <= firstDay);
   return [...groupBy(due, ({ component }) => component).values()].map((own) => ({
@@ -82,7 +82,7 @@ function dueSteps(steps: readonly Step[]): Step[] {
  */
 export function orderHeadlines(
   allOrders: readonly Order[],
-  steps: readonly Step[],
+  steps: readonly AdditionStep[],
   today: string | undefined,
   namesCause = true,
 ): Message[] {
@@ -97,7 +97,10 @@ export function orderHeadlines(
     if (!namesCause) return [order];
     return [message(messages.because, { order, reason: message(messages.limited, { reasons }) }), order];
   }
-  const nodesText = (template: Template, some: readonly Pick<Step, 'component' | 'more' | 'count'>[]) =>
+  const nodesText = (
+    template: Template,
+    some: readonly Pick<AdditionStep, 'component' | 'more' | 'count'>[],
+  ) =>
     listOf(
       some.map(({ component, more, count }) =>
         message(template, { name: countedName(component, more), more, total: count }),

@@ -10,7 +10,7 @@ import { type Trouble, trouble } from '../../../model/results/verdict';
 import { statedFillOf } from '../../../model/sizing/measured/stated-fill';
 import { clauseOf, guessedTrouble } from '../../conditions/guesses';
 import { unknownIfGuessed } from '../../objectives/capacity';
-import type { Judgement } from '../../objectives/judgement';
+import type { ObjectiveJudgement } from '../../objectives/judgement';
 import type { Order } from '../order';
 import { type OrderWording, shortageHeadlines } from './option-headline';
 import { wholeSteps } from './order-headline';
@@ -67,7 +67,7 @@ export function orderTrouble(
 }
 
 /** Returns the usages that rest on an assumption, such as an assumed disk size. */
-export function guessesOf(described: Description): (Usage & Judgement)[] {
+export function guessesOf(described: Description): (Usage & ObjectiveJudgement)[] {
   return usagesAllUp(placedFleetOf(described), described.demand, { month: 0, end: 'mid' }).flatMap(
     (usage) => {
       // A stated fill decides TiKV's disk space, whatever size is guessed for the amount of data.

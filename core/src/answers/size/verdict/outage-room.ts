@@ -19,7 +19,7 @@ import { storeDisks, storedSizeOf } from '../../../model/disks/account/store-dis
 import { isMostlyLog, keptLogBytes, logRuleOf, longestOutageMinutes } from '../../../model/disks/kept-log';
 import { levelName } from '../../../model/results/names';
 import type { OutageRoom } from '../../../model/results/size/outage-room';
-import type { End } from '../../../model/sizing/intervals';
+import type { IntervalEnd } from '../../../model/sizing/intervals';
 import { Costs } from '../../../simulator/writes/costs';
 import { steadyWrites } from '../../../simulator/writes/steady';
 import { storeOutages } from '../../judge/store-outages';
@@ -88,7 +88,7 @@ export function outageRoomOf(described: Description): Unrendered<OutageRoom> | u
 export function logFillTestOf(
   described: Description,
   ms: number,
-): ((absent: ReadonlySet<Node>) => End | undefined) | undefined {
+): ((absent: ReadonlySet<Node>) => IntervalEnd | undefined) | undefined {
   if (!knowsWrites(described) || !knowsFill({ described })) return undefined;
   const [shareOf, costs] = [replicaShares(described), new Costs(described)];
   const growths = (['low', 'mid'] as const).map((end) => ({
@@ -167,7 +167,7 @@ interface Growth {
 }
 
 /** Returns a function for the growth after some time. `end` selects the estimates of the writes and the compression. */
-function growthOf(described: Description, costs: Costs, end: End): (ms: number) => Growth {
+function growthOf(described: Description, costs: Costs, end: IntervalEnd): (ms: number) => Growth {
   const rule = logRuleOf(described, end);
   const { missedIn, insertRate } = steadyWrites(described, costs);
   const rate = costs.sheet.value('write_rate');

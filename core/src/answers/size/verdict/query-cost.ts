@@ -23,7 +23,7 @@ import { lazyInterval } from '../../../model/sizing/intervals';
 import { isCpuEstimated, queryClassOf, withCostPerQuery } from '../../../model/sizing/measured/query-class';
 import { withGuessedSessions } from '../../../model/sizing/memory/guessed-work';
 import { adviceToMeasure } from '../../conditions/guesses';
-import { type Counter, countersOf } from '../count-nodes';
+import { countersOf, type NodeCounter } from '../count-nodes';
 import { assumedHeadroomOf } from '../holds/holds';
 import type { Order } from '../order';
 
@@ -118,7 +118,7 @@ export function queryDoubtOf(
 ): QueryDoubt | undefined {
   if (cost === undefined || cost.class === 'simple' || cost.class === 'counted') return undefined;
   const { demand } = described;
-  const counters = new Map<CostPerQuery, readonly Counter[]>();
+  const counters = new Map<CostPerQuery, readonly NodeCounter[]>();
   const countersWith = (costPerQuery: CostPerQuery) =>
     cached(counters, costPerQuery, () => {
       const other = demandOf(withCostPerQuery(demand.subject, costPerQuery));

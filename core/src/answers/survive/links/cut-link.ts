@@ -10,7 +10,7 @@ import { asLikely, type FailedDomain } from '../../../model/description/failures
 import { toFailureDomain } from '../../../model/description/failures/levels';
 import {
   cutOfLink,
-  type Side,
+  type PartitionSide,
   sideOfSites,
   sitesCutOffBy,
 } from '../../../model/description/failures/partitions';
@@ -136,10 +136,15 @@ function pausesWrites({ network, situation, pausedCommits }: Reach): boolean {
   return isCutOff || pausedCommits() > 0;
 }
 
-function reachWith(models: Models, cuts: readonly Cut[], down: Side, isolated: Side): Reach {
+function reachWith(
+  models: Models,
+  cuts: readonly Cut[],
+  down: PartitionSide,
+  isolated: PartitionSide,
+): Reach {
   const { network, requests } = models[0].described;
   const data = cuts.length > 0 ? placedDataIn(models) : undefined;
-  const idsIn = (side: Side) =>
+  const idsIn = (side: PartitionSide) =>
     side.flatMap(({ nodes }) => nodes.flatMap(({ id, isDown }) => (isDown ? [] : id)));
   const stopped = new Set(idsIn(down));
   const cutOff = new Set(idsIn(isolated).filter((id) => !stopped.has(id)));

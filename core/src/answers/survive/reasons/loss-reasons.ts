@@ -1,7 +1,13 @@
 /** Says why one loss breaks a condition, and what would cure that. The headline has said what the loss does. */
 
 import { type Role, roleName } from '../../../base/facts/roles';
-import { type Arguments, type Message, message, type Template, tr } from '../../../base/messages/message';
+import {
+  type Message,
+  type MessageArguments,
+  message,
+  type Template,
+  tr,
+} from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
 import { printShare } from '../../../base/units/print';
 import { isMachineLevel } from '../../../input/cluster/level-names';
@@ -89,7 +95,7 @@ export function lossReason(model: SurvivalModel, broken: BrokenBy): LossReason |
   const [domain] = loss.domains;
   const { lost, perhaps } = nodesLost(model, [domain]);
   const name = lossName(described, level);
-  const worded = (template: Template, args?: Arguments) =>
+  const worded = (template: Template, args?: MessageArguments) =>
     message(template, {
       domain: partName(calledAs(name, domain.path), { withLevel: !level.ofPods, among: described.nodes }),
       level: name,

@@ -16,14 +16,17 @@ import type { FailureSource } from './failure-sources';
 export type Overlap = readonly FailureSource[];
 
 /** The chance that the service is stopped, the part that stops it, and the failures that it takes. */
-export interface Stop {
+export interface OutageChance {
   readonly chance: number;
   readonly stops: YearlyCause['stops'];
   readonly culprits: Overlap;
 }
 
 /** Returns a function that gives the stop during an overlap, or undefined if the service goes on. */
-export function overlapJudge(models: Models, repairMs: number): (overlap: Overlap) => Stop | undefined {
+export function overlapJudge(
+  models: Models,
+  repairMs: number,
+): (overlap: Overlap) => OutageChance | undefined {
   const [main] = models;
   const dataJudges = models.map((model, index) => dataJudge(model, index, repairMs));
   return (overlap) => {
@@ -62,7 +65,7 @@ function dataJudge(model: SurvivalModel, modelIndex: number, repairMs: number) {
   // Copies that were crowded into the other zones survive the loss of a machine, but not that of another zone.
   const crowds = ({ kind }: FailureSource, later: FailureSource) =>
     kind.rebuilds[modelIndex]?.isCrowded && kind.level === later.kind.level && later.domain.stores.length > 1;
-  return (overlap: Overlap): Stop | undefined => {
+  return (overlap: Overlap): OutageChance | undefined => {
     if (offline(overlap) === 0) return undefined;
     const neverRebuilt = overlap.filter(
       (source, index) =>

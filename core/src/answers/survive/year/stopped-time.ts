@@ -9,7 +9,7 @@ import { type RandomStream, randomStream } from '../../../base/random';
 import { monthMs } from '../../../base/units/print';
 import type { Models } from '../../judge/after-loss';
 import type { FailureSource } from './failure-sources';
-import { type Overlap, overlapJudge, type Stop } from './overlap';
+import { type OutageChance, type Overlap, overlapJudge } from './overlap';
 
 /** The length of a year in ms. */
 export const yearMs = 12 * monthMs;
@@ -34,7 +34,7 @@ export function* summingStops(
   models: Models,
   sources: readonly FailureSource[],
   repairMs: number,
-): Generator<void, { stops: Stop[]; unjudged: number }> {
+): Generator<void, { stops: OutageChance[]; unjudged: number }> {
   const judge = overlapJudge(models, repairMs);
   const random = randomStream(1, 'year');
   // A source is down if it failed within the time of a repair. The limit keeps the odds of that finite.
@@ -45,7 +45,7 @@ export function* summingStops(
       .concat(0)
       .map((chance, size, before) => (chance + odds * (before[size - 1] ?? 0)) / (1 + odds));
   const byKind = [...groupBy(sources, ({ kind }) => kind).values()];
-  const stops: Stop[] = [];
+  const stops: OutageChance[] = [];
   let classes: OverlapClass[] = [{ overlap: [], weight: 1 }];
   for (let size = 0; ; size++) {
     const totalWeight = sum(classes.map(({ weight }) => weight));

@@ -15,7 +15,7 @@ import { unreadHeadlines } from '../../conditions/unread';
 import type { Models } from '../../judge/after-loss';
 import { nodesLost } from '../../judge/damage';
 import { type FailureSource, listingFailureSources } from './failure-sources';
-import { overlapJudge, type Stop } from './overlap';
+import { type OutageChance, overlapJudge } from './overlap';
 import { summingStops, yearMs } from './stopped-time';
 
 const messages = {
@@ -88,13 +88,13 @@ export function* judgingYear(models: Models | undefined): Generator<void, Unrend
   };
 }
 
-function chanceOf(stops: readonly Stop[]): number {
+function chanceOf(stops: readonly OutageChance[]): number {
   return sum(stops.map(({ chance }) => chance));
 }
 
 /** Groups the stops by what stops and by the levels that fail, the largest first. */
-function causesOf(all: readonly Stop[]): Unrendered<YearlyCause>[] {
-  const levelsOf = ({ culprits }: Stop) => culprits.map(({ kind }) => kind.level).sort();
+function causesOf(all: readonly OutageChance[]): Unrendered<YearlyCause>[] {
+  const levelsOf = ({ culprits }: OutageChance) => culprits.map(({ kind }) => kind.level).sort();
   return [...groupBy(all, (stop) => `${stop.stops} ${levelsOf(stop)}`).values()]
     .map((alike) => ({
       what: message(causeTexts[alike[0].stops], { failures: failureWords(levelsOf(alike[0])) }),

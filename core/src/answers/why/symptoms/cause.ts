@@ -13,10 +13,10 @@ import { pdCommand } from '../../actions/pd-ctl';
 import { obstaclesOfWhyObstacle } from '../../diagnosis/advice/obstacle';
 import { resumeStep } from '../dump-steps';
 import type { Evidence, EvidenceOf } from './evidence';
-import { type Field, fieldRows, keysOf, type StoreWith } from './fields';
+import { fieldRows, keysOf, type StoreField, type StoreWith } from './fields';
 
 /** What a cause must explain: a store that has less or more than the others. For the whole cluster, it is the worst store. */
-export interface Suspect<F extends Field = Field> {
+export interface Suspect<F extends StoreField = StoreField> {
   readonly store: StoreWith<F>;
   readonly has: 'less' | 'more';
 }
@@ -44,7 +44,7 @@ const dumps = {
   },
 } satisfies Record<string, { command: string; isSeen: (evidence: Evidence) => boolean }>;
 
-export interface Symptom<F extends Field = Field> {
+export interface Symptom<F extends StoreField = StoreField> {
   readonly what: SymptomName;
   readonly has: Suspect['has'];
   /** True if the symptom is about all stores together. `find` then returns the worst of them. */
@@ -63,11 +63,11 @@ export interface Symptom<F extends Field = Field> {
   /** The same words without the store, for a hint on its line. They get the arguments of `describe`. */
   readonly unnamed?: Template;
   /** The possible causes, the likeliest first. */
-  readonly causes: readonly Cause[];
+  readonly causes: readonly SymptomCause[];
 }
 
 /** Defines a symptom. The compiler lets it read only the fields that it names. */
-export function symptomOf<F extends Field = never>(symptom: Symptom<F>): Symptom {
+export function symptomOf<F extends StoreField = never>(symptom: Symptom<F>): Symptom {
   return { ...symptom };
 }
 
@@ -75,12 +75,12 @@ export function symptomOf<F extends Field = never>(symptom: Symptom<F>): Symptom
 export const leastGap = 20;
 
 /** Returns the proof. Returns `unseen` if the evidence cannot tell, and otherwise a falsy value. */
-export type Test<F extends Field> = (
+export type Test<F extends StoreField> = (
   evidence: EvidenceOf<F>,
   suspect: Suspect<F>,
 ) => Proof | 'unseen' | false | undefined;
 
-export interface Cause<F extends Field = Field> {
+export interface SymptomCause<F extends StoreField = StoreField> {
   readonly id: string;
   /** A few words that name it in a list. */
   readonly name: Template;
@@ -96,7 +96,7 @@ export interface Cause<F extends Field = Field> {
 }
 
 /** Defines a cause. The compiler lets it read only the fields that it names. */
-export function causeOf<F extends Field = never>(cause: Cause<F>): Cause {
+export function causeOf<F extends StoreField = never>(cause: SymptomCause<F>): SymptomCause {
   return { ...cause };
 }
 
@@ -109,32 +109,40 @@ const messages = {
 };
 
 /** Returns true if a further dump would decide on a cause. */
-export function lacksDump(cause: Cause, evidence: Evidence): boolean {
+export function lacksDump(cause: SymptomCause, evidence: Evidence): boolean {
   return missingCommands(cause, evidence).length > 0;
 }
 
-function missingCommands({ needs = [] }: Cause, evidence: Evidence): string[] {
+function missingCommands({ needs = [] }: SymptomCause, evidence: Evidence): string[] {
   return needs.flatMap((name) => (dumps[name].isSeen(evidence) ? [] : dumps[name].command));
 }
 
 /** Returns the fields that a cause lacks. Each needs the states, because a store that is not up differs anyway. */
-export function lackedFields({ fields }: Cause, evidence: Evidence, store: StoreWith<never>): Field[] {
+export function lackedFields(
+  { fields }: SymptomCause,
+  evidence: Evidence,
+  store: StoreWith<never>,
+): StoreField[] {
   return evidence.lacking(['nodeState', ...fields], store);
 }
 
 /** Returns the step that shows these fields. */
-export function stepsToShow(evidence: Evidence, fields: readonly Field[]): Unrendered<NextStep>[] {
+export function stepsToShow(evidence: Evidence, fields: readonly StoreField[]): Unrendered<NextStep>[] {
   const template = fields.some((field) => fieldRows[field].isOnlyInPd) ? messages.fields : messages.columns;
   return evidence.step(message(template, { fields: keysOf(fields) }), pdCommand('store'));
 }
 
 /** Runs the test of a cause, if the input has its fields. */
-export function proofOf(cause: Cause, evidence: Evidence, suspect: Suspect): ReturnType<Cause['prove']> {
+export function proofOf(
+  cause: SymptomCause,
+  evidence: Evidence,
+  suspect: Suspect,
+): ReturnType<SymptomCause['prove']> {
   return lackedFields(cause, evidence, suspect.store).length > 0 ? 'unseen' : cause.prove(evidence, suspect);
 }
 
 /** Returns the steps that show an unseen cause. They are the same for all stores. */
-const stepsToSee = rememberedPair((evidence: Evidence, cause: Cause) => {
+const stepsToSee = rememberedPair((evidence: Evidence, cause: SymptomCause) => {
   const missing = missingCommands(cause, evidence);
   const [title, ...commands] =
     missing.length > 0 ? [messages.fetch, ...missing] : (cause.look ?? [messages.fetch, 'store']);
@@ -144,7 +152,11 @@ const stepsToSee = rememberedPair((evidence: Evidence, cause: Cause) => {
   );
 });
 
-export function judgeCause(cause: Cause, evidence: Evidence, suspect: Suspect): Unrendered<CauseResult> {
+export function judgeCause(
+  cause: SymptomCause,
+  evidence: Evidence,
+  suspect: Suspect,
+): Unrendered<CauseResult> {
   const { id, name, isHarmless: isByDesign = false } = cause;
   const proof = proofOf(cause, evidence, suspect);
   if (typeof proof === 'object') {

@@ -17,12 +17,12 @@ import { commandTargetOf } from '../../diagnosis/advice/command-target';
 import { commandsWithSetup } from '../../diagnosis/advice/next-steps';
 import type { TroubleObstacle } from '../../diagnosis/advice/trouble';
 import type { StuckGroup } from '../../diagnosis/census';
-import { type Field, type FullStore, fieldRows, figures, type StoreWith } from './fields';
+import { type FullStore, fieldRows, figures, type StoreField, type StoreWith } from './fields';
 
-type Figure<F extends Field> = (store: StoreWith<F>) => number;
+type Figure<F extends StoreField> = (store: StoreWith<F>) => number;
 
 /** The evidence as a symptom or a cause gets it: the stores have only the fields that it has named. */
-export interface EvidenceOf<F extends Field> extends Omit<Evidence, 'tikv' | 'up' | 'all' | 'median'> {
+export interface EvidenceOf<F extends StoreField> extends Omit<Evidence, 'tikv' | 'up' | 'all' | 'median'> {
   readonly tikv: readonly { readonly state: DescribedStore['state']; readonly store: StoreWith<F> }[];
   readonly up: readonly StoreWith<F>[];
   readonly all: (figure: Figure<F>) => readonly number[];
@@ -39,7 +39,7 @@ export class Evidence {
   readonly up: readonly FullStore[];
   /** True if a dump has counted the Regions of the stores. */
   readonly isMeasured: boolean;
-  private readonly lackedByField = new Map<Field, boolean>();
+  private readonly lackedByField = new Map<StoreField, boolean>();
 
   constructor(
     readonly described: Description,
@@ -59,7 +59,7 @@ export class Evidence {
   }
 
   /** Returns those of the fields that the input does not show. `suspect` is the odd store. */
-  lacking(fields: readonly Field[], suspect?: StoreWith<never>): Field[] {
+  lacking(fields: readonly StoreField[], suspect?: StoreWith<never>): StoreField[] {
     return fields.filter((field) =>
       fieldRows[field].of === 'suspect'
         ? suspect === undefined || !this.has(suspect, field)
@@ -67,7 +67,7 @@ export class Evidence {
     );
   }
 
-  private isLacked(field: Field): boolean {
+  private isLacked(field: StoreField): boolean {
     // Without a list, the question is what PD would do with the stores of the files.
     if (!this.described.dumps.includes('store')) return false;
     if (field === 'nodeState') return this.described.standings.storeStates !== 'measured';
@@ -80,13 +80,13 @@ export class Evidence {
   }
 
   /** Returns true if the input shows this field of one of the stores in `tikv`. The field can then be read. */
-  has<S extends StoreWith<never>, F extends Field>(store: S, field: F): store is S & StoreWith<F> {
+  has<S extends StoreWith<never>, F extends StoreField>(store: S, field: F): store is S & StoreWith<F> {
     const reported = this.described.storeById.get(store.id)?.reported;
     return reported !== undefined && fieldRows[field].read(reported) !== undefined;
   }
 
   /** Returns the evidence with these fields, or undefined if the input lacks one of them. */
-  given<F extends Field>(...fields: F[]): EvidenceOf<F> | undefined {
+  given<F extends StoreField>(...fields: F[]): EvidenceOf<F> | undefined {
     return this.lacking(fields).length === 0 ? this : undefined;
   }
 

@@ -38,17 +38,17 @@ const rows = {
   },
 } satisfies Partial<Record<keyof FullStore, FieldRow>>;
 
-export type Field = keyof typeof rows;
-export const fieldRows: Readonly<Record<Field, FieldRow>> = rows;
+export type StoreField = keyof typeof rows;
+export const fieldRows: Readonly<Record<StoreField, FieldRow>> = rows;
 
 /** A store with defaults for the fields that the input lacks. Symptoms and causes get only `StoreWith`. */
 export type FullStore = Store & { readonly uptimeMs: number };
 
 /** A store of which only these fields can be read. */
-export type StoreWith<F extends Field> = Pick<FullStore, F> & { readonly id: number };
+export type StoreWith<F extends StoreField> = Pick<FullStore, F> & { readonly id: number };
 
 /** Returns the names that `pd-ctl store` has for these fields. */
-export function keysOf(fields: readonly Field[]): string {
+export function keysOf(fields: readonly StoreField[]): string {
   return [...new Set(fields)].map((field) => fieldRows[field].key).join(', ');
 }
 

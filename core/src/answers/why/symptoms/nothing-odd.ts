@@ -9,7 +9,7 @@ import { withoutRepeatedSetup } from '../../diagnosis/advice/next-steps';
 import { point, pointsOf, verdictFields } from '../../diagnosis/points';
 import { stepsToShow } from './cause';
 import type { Evidence } from './evidence';
-import { type Field, keysOf } from './fields';
+import { keysOf, type StoreField } from './fields';
 
 const messages = {
   ofAll: tr('The list of stores shows nothing odd'),
@@ -26,7 +26,7 @@ const messages = {
 export function withoutTick(
   answer: Unrendered<WhyResult>,
   evidence: Evidence,
-  lacked: readonly Field[],
+  lacked: readonly StoreField[],
   headlines: readonly Message[],
 ): Unrendered<WhyResult> {
   return {
@@ -40,7 +40,7 @@ export function withoutTick(
 export function withNothingOdd(
   answer: Unrendered<WhyResult>,
   evidence: Evidence,
-  lacked: readonly Field[],
+  lacked: readonly StoreField[],
 ): Unrendered<WhyResult> {
   const { outcome, verdict, store, overall } = answer;
   if (outcome.status !== 'ok' || store?.role === 'tiflash') return answer;

@@ -21,7 +21,7 @@ import { fullDisks, highDiskUse } from './disk-use';
 import type { Evidence } from './evidence';
 import { fewLeaders } from './few-leaders';
 import { fewRegions } from './few-regions';
-import { type Field, type FullStore, keysOf } from './fields';
+import { type FullStore, keysOf, type StoreField } from './fields';
 import { fuller } from './fuller';
 import { manyLeaders } from './many-leaders';
 import { manySmallRegions } from './many-regions';
@@ -166,7 +166,7 @@ export function markedSymptoms(evidence: Evidence): Unrendered<MarkedSymptom>[] 
 }
 
 /** Returns the fields that the harmful causes of a symptom lack. */
-function fieldsForHarm({ symptom, store }: Sighting, evidence: Evidence): Field[] {
+function fieldsForHarm({ symptom, store }: Sighting, evidence: Evidence): StoreField[] {
   return symptom.causes.flatMap((cause) => (cause.isHarmless ? [] : lackedFields(cause, evidence, store)));
 }
 

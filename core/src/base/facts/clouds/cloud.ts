@@ -17,7 +17,7 @@ export interface VolumeSpeed {
 }
 
 /** The kind of volume on which the data lies. Its speed is a base, a part for each GiB, and a part that is paid for. */
-export interface VolumeKind {
+export interface CloudVolume {
   readonly name: string;
   readonly base: VolumeSpeed;
   readonly perGib?: VolumeSpeed;
@@ -52,7 +52,7 @@ export interface Cloud {
   readonly localDisks: Readonly<Record<string, { readonly reads: number; readonly writes: number }>>;
   /** True if `design` writes a machine as its `type`, and not as its cores and memory. */
   readonly writesTypes: boolean;
-  readonly volume: VolumeKind;
+  readonly volume: CloudVolume;
   /** The price of sending a GiB between two zones, for the sender and the receiver together. */
   readonly trafficPerGib: number;
   /** True if that price also holds between regions. Otherwise such traffic has no price. */

@@ -4,7 +4,7 @@
  */
 
 import { isPublicValue, isSecretName } from './names';
-import { maskText, replaceSpans, type Span } from './span';
+import { maskText, replaceSpans, type SecretSpan } from './span';
 
 /** Matches `://`. Dumps of PD are JSON, which may write each slash as `\/`. */
 const schemeSeparator = String.raw`:\\?\/\\?\/`;
@@ -29,8 +29,8 @@ const queryParameterPattern = /(?<=[?&]|\\u0026)([\w.-]{1,64})=((?:(?!\\u0026)[^
 const userAndPassword = 'user_and_password';
 
 /** Returns the spans of each `user:password`, and of the values of secret query parameters. */
-export function secretsInAddresses(text: string): Span[] {
-  const spans: Span[] = [];
+export function secretsInAddresses(text: string): SecretSpan[] {
+  const spans: SecretSpan[] = [];
   if (text.includes('@')) {
     for (const { 0: matched, index } of userInfoPatterns.flatMap((pattern) => [...text.matchAll(pattern)])) {
       if (isPublicValue(matched.slice(matched.indexOf(':') + 1))) continue;

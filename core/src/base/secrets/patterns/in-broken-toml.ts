@@ -2,7 +2,7 @@
 
 import { inexactSpan, secretsInText } from './in-text';
 import { isSecretName } from './names';
-import { mergeSpans, type Span } from './span';
+import { mergeSpans, type SecretSpan } from './span';
 
 /** Matches a key at the start of a line or in an inline table, with whatever stands in place of its equals sign. */
 const keyPattern =
@@ -12,7 +12,7 @@ const keyPattern =
 const entryStart = /^[ \t]*(?:[\w."'-]+[ \t]*=(?!["']$)[ \t]*[^=\s]|[\w."'-]+ +=|\[+[\w. -]+\])/gm;
 
 /** Returns the secrets in a text with errors. The value of a secret key reaches up to the next entry or table. */
-export function secretsInBrokenToml(text: string): Span[] {
+export function secretsInBrokenToml(text: string): SecretSpan[] {
   const spans = secretsInText(text);
   let end = 0;
   for (const { 0: keyText, 1: name = '', index } of text.matchAll(keyPattern)) {

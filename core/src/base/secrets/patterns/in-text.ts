@@ -5,7 +5,7 @@
 
 import { secretsInAddresses } from './addresses';
 import { isPublicValue, isSecretName } from './names';
-import { mergeSpans, type Span } from './span';
+import { mergeSpans, type SecretSpan } from './span';
 
 const sqlString = String.raw`'(?:\\[\s\S]|''|[^'\\])*'?|"(?:\\[\s\S]|""|[^"\\])*"?`;
 const shellWord = String.raw`(?:'[^']*'|"(?:\\.|[^"\\])*"|\S)+`;
@@ -35,7 +35,7 @@ const assignment = /(?<![\w.-])(?:([\w.-]+)\\?["']?[ \t]*[:=：]|(--?[A-Za-z][\w
 const envVariableName = /\bname["']?:[ \t]*["']?([\w.-]+)/g;
 
 /** Returns the secrets in a text of any kind, in their order. */
-export function secretsInText(text: string): Span[] {
+export function secretsInText(text: string): SecretSpan[] {
   const spans = secretsInAddresses(text);
   for (const pattern of secretPatterns) {
     for (const match of text.matchAll(pattern)) {
@@ -67,7 +67,7 @@ function isBesideSecretName(text: string, offset: number): boolean {
  * Returns the span of a value without its quotes. Returns an empty list for a value that is never a secret, such as
  * `true`.
  */
-export function inexactSpan(text: string, from: number, to: number): Span[] {
+export function inexactSpan(text: string, from: number, to: number): SecretSpan[] {
   const value = text.slice(from, to).trimEnd();
   const quoteLength = /^(["'])[\s\S]*\1$/.test(value) ? 1 : 0;
   const span = { from: from + quoteLength, to: from + value.length - quoteLength, path: [], isExact: false };
@@ -91,7 +91,7 @@ function valueEnd(text: string, nameOffset: number, from: number): number {
 }
 
 /** Returns the secrets in the comments of YAML or TOML, such as an old password that was commented out. */
-export function secretsInComments(text: string): Span[] {
+export function secretsInComments(text: string): SecretSpan[] {
   return [...text.matchAll(/(?<!\S)#.*/g)].flatMap(({ 0: comment, index }) =>
     secretsInText(comment).map((span) => ({ ...span, from: index + span.from, to: index + span.to })),
   );

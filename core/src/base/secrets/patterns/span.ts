@@ -1,7 +1,7 @@
 /** Defines the spans that mark secrets in a text, and merges and masks them. */
 
 /** A secret within a text, as offsets in that text. */
-export interface Span {
+export interface SecretSpan {
   readonly from: number;
   readonly to: number;
   /** The name of the secret within the text, such as its TOML keys. Empty if the secret is the whole text. */
@@ -13,8 +13,8 @@ export interface Span {
 }
 
 /** Sorts spans and joins those that overlap. */
-export function mergeSpans(spans: readonly Span[]): Span[] {
-  const merged: Span[] = [];
+export function mergeSpans(spans: readonly SecretSpan[]): SecretSpan[] {
+  const merged: SecretSpan[] = [];
   for (const span of spans.toSorted((a, b) => a.from - b.from || b.to - a.to)) {
     const last = merged.at(-1);
     if (last === undefined || span.from >= last.to) merged.push(span);
@@ -26,8 +26,8 @@ export function mergeSpans(spans: readonly Span[]): Span[] {
 /** Returns the text with each span replaced by the result of `replace`. */
 export function replaceSpans(
   text: string,
-  spans: readonly Span[],
-  replace: (secret: string, span: Span) => string,
+  spans: readonly SecretSpan[],
+  replace: (secret: string, span: SecretSpan) => string,
 ): string {
   let [result, copiedUpTo] = ['', 0];
   for (const span of mergeSpans(spans)) {

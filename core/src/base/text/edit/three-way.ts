@@ -30,7 +30,7 @@ export interface MergeRules {
   readonly pairOf: (map: MapNode, key: string, path: string) => Pair | undefined;
 }
 
-export interface Merged {
+export interface MergedText {
   readonly text: string;
   /**
    * The conflicts, in which the user's value was kept. `value` is the generated value that was not written. `line` is
@@ -47,7 +47,7 @@ export function mergeThreeWay(
   path: string,
   texts: ThreeTexts,
   rules: MergeRules,
-): Result<Merged> | undefined {
+): Result<MergedText> | undefined {
   const file = parseFile(path, texts.edited);
   const { documents, problems } = file;
   if (problems.length > 0 || documents.length > 1) return undefined;
@@ -77,7 +77,7 @@ function rootOf(text: string): MapNode | undefined {
 class Merge {
   readonly edits: Edit[] = [];
   readonly removals: Edit[] = [];
-  readonly kept: Merged['kept'][number][] = [];
+  readonly kept: MergedText['kept'][number][] = [];
 
   constructor(
     editedFile: ParsedFile,

@@ -6,7 +6,7 @@ export interface Position {
   readonly character: number;
 }
 
-export interface Range {
+export interface TextRange {
   readonly start: Position;
   readonly end: Position;
 }
@@ -65,7 +65,7 @@ export class LineIndex {
     return Math.min(start + position.character, next);
   }
 
-  range(from: number, to: number): Range {
+  range(from: number, to: number): TextRange {
     return { start: this.position(from), end: this.position(to) };
   }
 }

@@ -14,7 +14,7 @@ import type { ScalarNode } from './node';
 export type ScalarProfile = 'tiup' | 'kubernetes' | 'yaml12';
 
 /** A scalar's type and value, regardless of the field that receives it. Integers beyond 2^53 lose precision. */
-export type Resolved =
+export type ResolvedScalar =
   | { readonly type: 'null' }
   | { readonly type: 'boolean'; readonly value: boolean }
   | { readonly type: 'integer' | 'float'; readonly value: number }
@@ -34,9 +34,9 @@ export type FieldValue<T> =
 const tagPrefix = 'tag:yaml.org,2002:';
 
 /** Returns the type and value of a scalar when the decoder expects no particular type. */
-export function resolveScalar(node: ScalarNode, profile: ScalarProfile): Resolved {
+export function resolveScalar(node: ScalarNode, profile: ScalarProfile): ResolvedScalar {
   const { tag, text } = node;
-  const asString: Resolved = { type: 'string', value: text };
+  const asString: ResolvedScalar = { type: 'string', value: text };
   if (tag === undefined) return node.style === 'plain' ? resolvePlain(text, profile) : asString;
   // Only the tags of the core types force a type. They do so even if the scalar is quoted.
   if (!tag.startsWith(tagPrefix) || tag === `${tagPrefix}str`) return asString;
@@ -92,7 +92,7 @@ export function readBoolean(node: ScalarNode, profile: ScalarProfile): FieldValu
 function hasTypeIfUnquoted(
   node: ScalarNode,
   profile: ScalarProfile,
-  types: readonly Resolved['type'][],
+  types: readonly ResolvedScalar['type'][],
 ): boolean {
   return node.style !== 'plain' && types.includes(resolvePlain(node.text, profile).type);
 }
@@ -119,7 +119,7 @@ export function booleanOf(text: string | undefined, profile: ScalarProfile = 'ya
   return booleans.get(text) ?? (profile === 'kubernetes' ? yaml11Words.get(text) : undefined);
 }
 
-function resolvePlain(text: string, profile: ScalarProfile): Resolved {
+function resolvePlain(text: string, profile: ScalarProfile): ResolvedScalar {
   const resolveNumber = profile === 'yaml12' ? resolveCoreNumber : resolveGoNumber;
   if (/^[0-9]/.test(text)) return resolveNumber(text);
   // This is the fast path: most scalars begin with a character that starts no keyword and no number.
@@ -134,7 +134,7 @@ function resolvePlain(text: string, profile: ScalarProfile): Resolved {
 }
 
 /** Resolves a number by the core schema of YAML 1.2. */
-function resolveCoreNumber(text: string): Resolved {
+function resolveCoreNumber(text: string): ResolvedScalar {
   if (/^[-+]?[0-9]+$/.test(text)) return { type: 'integer', value: Number(text) };
   if (/^0o[0-7]+$/.test(text)) return { type: 'integer', value: Number.parseInt(text.slice(2), 8) };
   if (/^0x[0-9a-fA-F]+$/.test(text)) return { type: 'integer', value: Number.parseInt(text.slice(2), 16) };
@@ -145,8 +145,8 @@ function resolveCoreNumber(text: string): Resolved {
 }
 
 /** Resolves a number as go-yaml v2 and v3 do: as a timestamp, or else a Go integer literal, or else a float. */
-function resolveGoNumber(text: string): Resolved {
-  const asString: Resolved = { type: 'string', value: text };
+function resolveGoNumber(text: string): ResolvedScalar {
+  const asString: ResolvedScalar = { type: 'string', value: text };
   if (/^[1-9][0-9]{0,14}$/.test(text)) return { type: 'integer', value: Number(text) };
   if (!/^[-+.0-9]/.test(text)) return asString;
   if (/^[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}(?:$|[Tt ])/.test(text)) return { type: 'timestamp', value: text };

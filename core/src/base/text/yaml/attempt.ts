@@ -1,13 +1,13 @@
 import { type Document, parseAllDocuments, type YAMLError } from 'yaml';
 import { faultOf, type SyntaxFault } from './errors';
-import { applyRepairs, type Repair } from './repair';
+import { applyRepairs, type SyntaxRepair } from './repair';
 
 /**
  * The result of one run of the `yaml` package on a block. A block with syntax errors is parsed several times, each time
  * with different repairs. A repair is a small edit that may remove an error.
  */
-export interface Attempt {
-  readonly repairs: readonly Repair[];
+export interface ParseAttempt {
+  readonly repairs: readonly SyntaxRepair[];
   /** The block's text with the repairs. */
   readonly text: string;
   /** Maps an offset in `text` to the offset in the block. */
@@ -21,7 +21,7 @@ export interface Attempt {
  * Parses a block's text with the `yaml` package. The block must hold at most one document and must have been
  * checked for depth and length. Never throws.
  */
-export function attempt(source: string, repairs: readonly Repair[]): Attempt {
+export function attempt(source: string, repairs: readonly SyntaxRepair[]): ParseAttempt {
   const { text, toOriginalOffset } = applyRepairs(source, repairs);
   const { document, errors } = parse(text);
   const faults = errors.map((error) => faultOf(error, text)).sort((a, b) => a.from - b.from);

@@ -9,13 +9,13 @@ import { concat } from '../../collections/concat';
 import { limits } from '../tree/limits';
 import type { Block, MapNode, Pair, ScalarNode, YamlNode } from '../tree/node';
 import type { BlockContent } from './convert';
-import { type Cut, cutDocument } from './cut';
+import { cutDocument, type YamlSlice } from './cut';
 import { readLean } from './lean';
 import { indentationProblem, readBlock } from './read-block';
 
 /** A block of a file with its parsed content. An edit elsewhere in the file only changes the block's start. */
 export interface ReadBlock {
-  readonly kind: Cut['kind'] | 'document';
+  readonly kind: YamlSlice['kind'] | 'document';
   readonly block: Block;
   readonly content: BlockContent;
 }
@@ -129,7 +129,7 @@ function keyOnlyMap(block: Block): MapNode | undefined {
 }
 
 /** Returns the index after the last cut of the section that starts at `index`. */
-function sectionEnd(cuts: readonly Cut[], index: number): number {
+function sectionEnd(cuts: readonly YamlSlice[], index: number): number {
   let end = index + 1;
   while (cuts[end]?.kind === 'item') end++;
   return end;

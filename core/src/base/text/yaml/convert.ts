@@ -32,7 +32,7 @@ import type {
 } from '../tree/node';
 import { quotable } from '../tree/quotable';
 import { isMerge, mergesOf, resolve } from '../tree/walk';
-import { isRepaired, type Repair } from './repair';
+import { isRepaired, type SyntaxRepair } from './repair';
 import { isTemplate } from './templates';
 
 /** The input and the state of the conversion of one document. */
@@ -41,7 +41,7 @@ interface Conversion {
   /** Maps an offset in the parsed text to the offset in the block. */
   readonly toBlockOffset: (offset: number) => number;
   /** The replacements that were made for the template expressions of the block, with offsets in the block. */
-  readonly templates: readonly Repair[];
+  readonly templates: readonly SyntaxRepair[];
   /** The anchored nodes by name. `size` counts the node and all nodes inside it. */
   readonly anchors: Map<string, { readonly node: YamlNode; readonly size: number }>;
   readonly problems: SyntaxProblem[];
@@ -60,7 +60,7 @@ export function convertDocument(
   document: Document.Parsed,
   block: Block,
   toBlockOffset: (offset: number) => number,
-  templates: readonly Repair[],
+  templates: readonly SyntaxRepair[],
 ): BlockContent {
   const conversion: Conversion = {
     block,

@@ -3,7 +3,7 @@
 import { indentOf, isEmptyLine, lineEnd } from './lexical';
 
 /** A range of a document that is parsed on its own. */
-export interface Cut {
+export interface YamlSlice {
   /**
    * A `section` is a top-level key with its value. If the value is a list, the section is instead cut into a `head`,
    * which holds the key, and an `item` for each item of the list.
@@ -33,7 +33,7 @@ const mapItemStart = / *- +[\w.-]+:\s/y;
  * span a cut, because the continuation of a quote, a bracket or a block scalar must be indented deeper. Returns
  * undefined if the document does not begin with a section.
  */
-export function cutDocument(text: string, from: number, to: number): readonly Cut[] | undefined {
+export function cutDocument(text: string, from: number, to: number): readonly YamlSlice[] | undefined {
   let first = from;
   while (first < to && isEmptyLine(text, first)) first = lineEnd(text, first) + 1;
   if (first >= to || !matches(sectionStart, text, first)) return undefined;
@@ -41,14 +41,14 @@ export function cutDocument(text: string, from: number, to: number): readonly Cu
   for (const { index } of text.slice(first, to).matchAll(beforeWord)) {
     if (matches(sectionStart, text, first + index + 1)) sectionOffsets.push(first + index + 1);
   }
-  const cuts: Cut[] = [];
+  const cuts: YamlSlice[] = [];
   for (const [index, start] of sectionOffsets.entries())
     cutSection(text, start, sectionOffsets[index + 1] ?? to, cuts);
   return cuts;
 }
 
 /** Adds the cuts of one section: its head and items if it is a list with dashes, or else the whole section. */
-function cutSection(text: string, from: number, to: number, cuts: Cut[]): void {
+function cutSection(text: string, from: number, to: number, cuts: YamlSlice[]): void {
   const { starts: items = [], end = to } = itemStarts(text, from, to) ?? {};
   const [first] = items;
   if (first === undefined) {

@@ -4,7 +4,7 @@
  */
 
 import { Lexical, lexicalClassesOf, lineEnd } from './lexical';
-import type { Repair } from './repair';
+import type { SyntaxRepair } from './repair';
 
 /** Matches any look-alike. */
 const lookalike = /[：，、“”‘’＂＇｛｝［］【】＃－–—\u3000\u00a0\u200b\ufeff]/;
@@ -45,10 +45,10 @@ const maxLineLength = 2000;
  * Look-alikes in quotes, comments, block scalars or prose are ignored. The caller parses the repaired text to decide
  * whether the repairs were needed.
  */
-export function findLookalikes(text: string): readonly Repair[] {
+export function findLookalikes(text: string): readonly SyntaxRepair[] {
   if (!lookalike.test(text)) return [];
   const classes = lexicalClassesOf(text);
-  const repairs: Repair[] = [];
+  const repairs: SyntaxRepair[] = [];
   for (let from = 0; from < text.length; ) {
     const to = lineEnd(text, from);
     if (to - from <= maxLineLength && lookalike.test(text.slice(from, to)))
@@ -58,8 +58,8 @@ export function findLookalikes(text: string): readonly Repair[] {
   return repairs;
 }
 
-function repairsInLine(text: string, classes: Uint8Array, from: number, to: number): readonly Repair[] {
-  const repairs: Repair[] = [];
+function repairsInLine(text: string, classes: Uint8Array, from: number, to: number): readonly SyntaxRepair[] {
+  const repairs: SyntaxRepair[] = [];
   /** The line so far, with the repairs applied. */
   let lineSoFar = '';
   let bracketDepth = 0;

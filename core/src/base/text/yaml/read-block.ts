@@ -8,7 +8,7 @@ import { limits } from '../tree/limits';
 import type { Block, SyntaxProblem } from '../tree/node';
 import { quotable } from '../tree/quotable';
 import { visible } from '../tree/visible';
-import { type Attempt, attempt } from './attempt';
+import { attempt, type ParseAttempt } from './attempt';
 import { controlCharacters } from './control-characters';
 import { type BlockContent, convertDocument } from './convert';
 import { tooDeepAt } from './depth';
@@ -16,7 +16,7 @@ import { wordEnd } from './errors';
 import { Lexical, lexicalClassesOf, lineEnd, lineStart } from './lexical';
 import { findLookalikes } from './lookalikes';
 import { recover, tabRepairs } from './recover';
-import { editOf, mergeRepairs, type Repair } from './repair';
+import { editOf, mergeRepairs, type SyntaxRepair } from './repair';
 import { straySpaceRepairs } from './stray-spaces';
 import { findTemplates } from './templates';
 
@@ -76,7 +76,7 @@ function unparsedContent(
  * Returns the problem for a block with template expressions. No other problem is reported for such a block, because
  * errors such as repeated keys may come from the template's branches and vanish after rendering.
  */
-function templateProblem(block: Block, templates: readonly Repair[]): SyntaxProblem {
+function templateProblem(block: Block, templates: readonly SyntaxRepair[]): SyntaxProblem {
   const first = templates[0] ?? { from: 0, to: 0 };
   const source = block.text.slice(first.from, first.to);
   const found = source.length > 40 ? `${source.slice(0, 39)}…` : source;
@@ -88,12 +88,12 @@ function templateProblem(block: Block, templates: readonly Repair[]): SyntaxProb
  * Replaces indenting tabs with spaces if the text has errors, and adds a problem for each. Uses the tab width that
  * leaves the fewest errors.
  */
-function repairTabs(block: Block, before: Attempt, problems: SyntaxProblem[]): Attempt {
+function repairTabs(block: Block, before: ParseAttempt, problems: SyntaxProblem[]): ParseAttempt {
   if (before.faults.length === 0) return before;
   const repairsPerWidth = [2, 4, 8]
     .map((width) => tabRepairs(block.text, width))
     .filter(({ length }) => length > 0);
-  const detachesSomeLine = (repairs: readonly Repair[]) =>
+  const detachesSomeLine = (repairs: readonly SyntaxRepair[]) =>
     repairs.some((repair) => detachesFromKey(block.text, repair));
   // A width that detaches a line from its parent key is probably wrong, so it is tried last.
   const candidates = [
@@ -101,7 +101,7 @@ function repairTabs(block: Block, before: Attempt, problems: SyntaxProblem[]): A
     ...repairsPerWidth.filter(detachesSomeLine),
   ];
   let best = before;
-  let bestRepairs: readonly Repair[] = [];
+  let bestRepairs: readonly SyntaxRepair[] = [];
   for (const repairs of candidates) {
     const after = attempt(block.text, mergeRepairs(before.repairs, repairs));
     if (after.faults.length >= best.faults.length) continue;
@@ -114,7 +114,7 @@ function repairTabs(block: Block, before: Attempt, problems: SyntaxProblem[]): A
 }
 
 /** Aligns the lines that are one column out of place if that reduces the errors, and adds a problem for each. */
-function repairStraySpaces(block: Block, before: Attempt, problems: SyntaxProblem[]): Attempt {
+function repairStraySpaces(block: Block, before: ParseAttempt, problems: SyntaxProblem[]): ParseAttempt {
   // Columns cannot be compared in a text with tabs, wide spaces or templates.
   if (before.faults.length === 0 || before.repairs.length > 0) return before;
   const repairs = straySpaceRepairs(block.text);
@@ -125,21 +125,21 @@ function repairStraySpaces(block: Block, before: Attempt, problems: SyntaxProble
 }
 
 /** Returns the problem of a line whose indentation `repair` replaces. */
-export function indentationProblem(block: Block, repair: Repair): SyntaxProblem {
+export function indentationProblem(block: Block, repair: SyntaxRepair): SyntaxProblem {
   const at = { block, from: repair.to, to: wordEnd(block.text, repair.to) };
   const args = { reason: 'indentation', found: quotable(block.text.slice(at.from, at.to)) };
   return { code: 'yaml/syntax', at, args, repair: [editOf(block, repair)] };
 }
 
 /** Returns whether a repair would indent its line no deeper than the `key:` on the line before. */
-function detachesFromKey(text: string, { from, text: spaces }: Repair): boolean {
+function detachesFromKey(text: string, { from, text: spaces }: SyntaxRepair): boolean {
   const start = lineStart(text, from);
   const previousLine = start === 0 ? '' : text.slice(lineStart(text, start - 1), start - 1);
   const keyIndent = /^( *)[^\s#-][^#]*:\s*$/.exec(previousLine)?.[1]?.length;
   return keyIndent !== undefined && keyIndent >= from - start + spaces.length;
 }
 
-function tabProblem(block: Block, repair: Repair): SyntaxProblem {
+function tabProblem(block: Block, repair: SyntaxRepair): SyntaxProblem {
   const at = { block, from: repair.from, to: repair.to };
   return { code: 'yaml/tab', at, args: {}, repair: [editOf(block, repair)] };
 }
@@ -149,14 +149,14 @@ function tabProblem(block: Block, repair: Repair): SyntaxProblem {
  * The replacements are kept if they reduce the errors. They are also kept if the text parses both ways, because
  * `key：value` is valid YAML but is a single string.
  */
-function repairLookalikes(block: Block, before: Attempt, problems: SyntaxProblem[]): Attempt {
+function repairLookalikes(block: Block, before: ParseAttempt, problems: SyntaxProblem[]): ParseAttempt {
   const repairs = findLookalikes(block.text);
   if (repairs.length === 0) return before;
   const after = attempt(block.text, mergeRepairs(before.repairs, repairs));
   const hasFewerFaults = after.faults.length < before.faults.length;
   if (!hasFewerFaults && (before.faults.length > 0 || after.faults.length > 0)) return before;
   // Some errors, such as a `<<` without a map, show only in the tree. A repair must not add one to a valid text.
-  const treeErrors = ({ document, toBlockOffset }: Attempt) =>
+  const treeErrors = ({ document, toBlockOffset }: ParseAttempt) =>
     (document ? convertDocument(document, block, toBlockOffset, []).problems : []).filter(
       ({ code }) => code === 'yaml/syntax',
     );
@@ -180,10 +180,10 @@ function repairLookalikes(block: Block, before: Attempt, problems: SyntaxProblem
  * - before a comment that directly follows another comment line
  * These cases and doubtful ones are not reported.
  */
-function tabsOnEmptyLines(text: string): readonly Repair[] {
+function tabsOnEmptyLines(text: string): readonly SyntaxRepair[] {
   if (!/^ *\t/m.test(text)) return [];
   const classes = lexicalClassesOf(text);
-  const repairs: Repair[] = [];
+  const repairs: SyntaxRepair[] = [];
   /** The indentation of the last line that has a key or a value. */
   let indent = 0;
   let bracketDepth = 0;

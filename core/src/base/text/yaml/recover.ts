@@ -9,10 +9,10 @@ import { isCollection, isMap, isScalar, isSeq, type Node, Scalar } from 'yaml';
 import { limits } from '../tree/limits';
 import type { Block, SyntaxProblem } from '../tree/node';
 import { quotable } from '../tree/quotable';
-import { type Attempt, attempt } from './attempt';
+import { attempt, type ParseAttempt } from './attempt';
 import type { SyntaxFault } from './errors';
 import { indentOf, Lexical, lexicalClassesOf, lineEnd, lineStart } from './lexical';
-import { editOf, type Repair, withRepair } from './repair';
+import { editOf, type SyntaxRepair, withRepair } from './repair';
 
 /** How many characters are searched for a closing bracket. */
 const maxBracketSearchLength = 4096;
@@ -24,9 +24,9 @@ const maxBracketSearchLength = 4096;
  */
 export function recover(
   block: Block,
-  first: Attempt,
+  first: ParseAttempt,
   maxRounds: number,
-): { readonly attempt: Attempt; readonly problems: readonly SyntaxProblem[] } {
+): { readonly attempt: ParseAttempt; readonly problems: readonly SyntaxProblem[] } {
   const problems: SyntaxProblem[] = [];
   const rounds = Math.min(maxRounds, Math.floor(limits.repairLength / Math.max(1, block.text.length)));
   let current = first;
@@ -66,8 +66,8 @@ export function recover(
 }
 
 /** Indents the continuation lines of a bracketed collection and parses again. Returns undefined if that does not help. */
-function withIndentedBrackets(block: Block, current: Attempt, start: number): Attempt | undefined {
-  const repairs = bracketIndentRepairs(current.text, start).map(({ from, text }): Repair => {
+function withIndentedBrackets(block: Block, current: ParseAttempt, start: number): ParseAttempt | undefined {
+  const repairs = bracketIndentRepairs(current.text, start).map(({ from, text }): SyntaxRepair => {
     const at = current.toBlockOffset(from);
     return { from: at, to: at, text };
   });
@@ -82,7 +82,7 @@ function withIndentedBrackets(block: Block, current: Attempt, start: number): At
  * everything below them.
  */
 function keyWithoutParent(
-  { document, text }: Attempt,
+  { document, text }: ParseAttempt,
   fault: SyntaxFault,
 ): { readonly from: number; readonly to: number } | undefined {
   if (fault.reason !== 'unexpected' || lineStart(text, fault.from) !== fault.from) return undefined;
@@ -98,7 +98,7 @@ function keyWithoutParent(
  * item. Only a list's first item is recognized: the parser takes it for a map, and would report all items below it.
  */
 function keyWithoutDash(
-  { text }: Attempt,
+  { text }: ParseAttempt,
   { from: dash }: SyntaxFault,
 ): { readonly from: number; readonly to: number } | undefined {
   const dashColumn = dash - lineStart(text, dash);
@@ -117,26 +117,26 @@ function keyWithoutDash(
 }
 
 /** Returns a repair that skips the lines from the line of `from` up to, but not including, the line of `to`. */
-function skipLinesRepair(current: Attempt, from: number, to: number): Repair {
+function skipLinesRepair(current: ParseAttempt, from: number, to: number): SyntaxRepair {
   const first = current.toBlockOffset(lineStart(current.text, from));
   return { from: first, to: Math.max(first, current.toBlockOffset(lineStart(current.text, to))), text: '' };
 }
 
 interface RepairedAttempt {
-  readonly attempt: Attempt;
+  readonly attempt: ParseAttempt;
   /** The added repairs, to be offered as a fix. Undefined if the line was only skipped. */
-  readonly repairs: readonly Repair[] | undefined;
+  readonly repairs: readonly SyntaxRepair[] | undefined;
 }
 
 /** Applies the first repair that gets the parser past the fault. The fallback is to skip the line. */
 function repairFault(
   block: Block,
-  current: Attempt,
+  current: ParseAttempt,
   fault: SyntaxFault,
   start: number,
 ): RepairedAttempt | undefined {
   const lineTo = current.toBlockOffset(lineEnd(current.text, start));
-  const apply = (repairs: readonly Repair[]) =>
+  const apply = (repairs: readonly SyntaxRepair[]) =>
     attempt(block.text, repairs.reduce(withRepair, current.repairs));
   for (const repairs of likelyRepairs(current, fault, start)) {
     const next = apply(repairs);
@@ -149,7 +149,7 @@ function repairFault(
 }
 
 /** Returns a repair that skips a line except for its list dashes, so that the lines below keep their parent. */
-function blankLineRepair(current: Attempt, start: number): Repair | undefined {
+function blankLineRepair(current: ParseAttempt, start: number): SyntaxRepair | undefined {
   const from = lineStart(current.text, start);
   const line = current.text.slice(from, lineEnd(current.text, start));
   const prefixLength = /^[ \t]*(?:-[ \t]+)*/.exec(line)?.[0].length ?? 0;
@@ -163,9 +163,13 @@ function blankLineRepair(current: Attempt, start: number): Repair | undefined {
  * Returns the ways in which a fault might be repaired, each as a list of repairs. No repair copies the user's text,
  * which may be a secret.
  */
-function likelyRepairs(current: Attempt, fault: SyntaxFault, start: number): readonly (readonly Repair[])[] {
+function likelyRepairs(
+  current: ParseAttempt,
+  fault: SyntaxFault,
+  start: number,
+): readonly (readonly SyntaxRepair[])[] {
   const { text } = current;
-  const insert = (at: number, added: string): Repair => {
+  const insert = (at: number, added: string): SyntaxRepair => {
     const from = current.toBlockOffset(at);
     return { from, to: from, text: added };
   };
@@ -230,7 +234,7 @@ function isWordWithChildLines(text: string, at: number): boolean {
 }
 
 /** Returns the start of a fault: the opening character of an unclosed quote or bracket, or else the parser's position. */
-function startOf(fault: SyntaxFault, current: Attempt): number {
+function startOf(fault: SyntaxFault, current: ParseAttempt): number {
   if (fault.reason !== 'unclosed-quote' && fault.reason !== 'unclosed-bracket') return fault.from;
   const root = current.document?.contents;
   return (root && unclosedNodeStart(root, fault, current.text)) ?? fault.from;
@@ -269,10 +273,10 @@ function isUnclosed(node: Node, source: string, fault: SyntaxFault): boolean {
 /** Converts a fault that begins at `start` to a problem with offsets in the block. */
 function problemOf(
   block: Block,
-  current: Attempt,
+  current: ParseAttempt,
   fault: SyntaxFault,
   start: number,
-  repairs?: readonly Repair[],
+  repairs?: readonly SyntaxRepair[],
 ): SyntaxProblem {
   const from = current.toBlockOffset(start);
   const faultEnd = start === fault.from ? current.toBlockOffset(fault.to) : from + 1;
@@ -286,10 +290,10 @@ function problemOf(
 }
 
 /** Returns repairs that replace each indenting tab with `width` spaces. */
-export function tabRepairs(text: string, width: number): readonly Repair[] {
+export function tabRepairs(text: string, width: number): readonly SyntaxRepair[] {
   if (!/^ *\t/m.test(text)) return [];
   const classes = lexicalClassesOf(text);
-  const repairs: Repair[] = [];
+  const repairs: SyntaxRepair[] = [];
   for (const match of text.matchAll(/^[ ]*(\t[ \t]*)(?=[^\s#])/gm)) {
     const tabs = match[1] ?? '';
     const from = match.index + match[0].length - tabs.length;
@@ -304,12 +308,12 @@ export function tabRepairs(text: string, width: number): readonly Repair[] {
  * indentation, but the deployment tools do not, so these repairs are silent. Returns no repairs if the bracket at
  * `start` is not closed.
  */
-function bracketIndentRepairs(text: string, start: number): readonly Repair[] {
+function bracketIndentRepairs(text: string, start: number): readonly SyntaxRepair[] {
   const close = closingBracket(text, start);
   if (close === undefined) return [];
   const from = lineStart(text, start);
   const prefixLength = /^[ ]*(?:- +)*/.exec(text.slice(from, start))?.[0].length ?? 0;
-  const repairs: Repair[] = [];
+  const repairs: SyntaxRepair[] = [];
   for (let at = lineEnd(text, start) + 1; at <= close; at = lineEnd(text, at) + 1) {
     const missingSpaces = prefixLength + 1 - indentOf(text, at, lineEnd(text, at));
     if (missingSpaces > 0) repairs.push({ from: at, to: at, text: ' '.repeat(missingSpaces) });

@@ -7,14 +7,14 @@ import type { Block, Edit } from '../tree/node';
  * A replacement that applies only while parsing: the range `[from, to)` of a block is read as `text`. The repairs of
  * one block are sorted and do not overlap. They do not change the user's file.
  */
-export interface Repair {
+export interface SyntaxRepair {
   readonly from: number;
   readonly to: number;
   readonly text: string;
 }
 
 /** Converts a repair to an edit that can be offered to the user. */
-export function editOf(block: Block, { from, to, text }: Repair): Edit {
+export function editOf(block: Block, { from, to, text }: SyntaxRepair): Edit {
   return { at: { block, from, to }, newText: text };
 }
 
@@ -24,7 +24,7 @@ export interface RepairedText {
   readonly toOriginalOffset: (offset: number) => number;
 }
 
-export function applyRepairs(text: string, repairs: readonly Repair[]): RepairedText {
+export function applyRepairs(text: string, repairs: readonly SyntaxRepair[]): RepairedText {
   let [repaired, copiedUpTo] = ['', 0];
   /** Each repair with the offsets at which it begins and ends in the repaired text. */
   const placed = repairs.map((repair) => {
@@ -44,8 +44,8 @@ export function applyRepairs(text: string, repairs: readonly Repair[]): Repaired
 }
 
 /** Returns `repairs` with one more repair. Repairs that overlap the new repair are dropped. */
-export function withRepair(repairs: readonly Repair[], added: Repair): readonly Repair[] {
-  const stays = (other: Repair): boolean => {
+export function withRepair(repairs: readonly SyntaxRepair[], added: SyntaxRepair): readonly SyntaxRepair[] {
+  const stays = (other: SyntaxRepair): boolean => {
     const isCovered = other.from >= added.from && other.to <= added.to && added.from < added.to;
     const overlaps = other.from < added.to && other.to > added.from;
     return !isCovered && !overlaps;
@@ -57,8 +57,11 @@ export function withRepair(repairs: readonly Repair[], added: Repair): readonly 
  * Merges two sorted lists of repairs. A repair of `base` that overlaps one of `added` is dropped. Unlike repeated
  * calls of `withRepair`, this takes linear time, which matters because a file may have a tab to repair on every line.
  */
-export function mergeRepairs(base: readonly Repair[], added: readonly Repair[]): readonly Repair[] {
-  const merged: Repair[] = [];
+export function mergeRepairs(
+  base: readonly SyntaxRepair[],
+  added: readonly SyntaxRepair[],
+): readonly SyntaxRepair[] {
+  const merged: SyntaxRepair[] = [];
   let baseIndex = 0;
   for (const repair of added) {
     // Keep the base repairs that end before this repair, and then skip those that overlap it.
@@ -77,7 +80,7 @@ export function mergeRepairs(base: readonly Repair[], added: readonly Repair[]):
 }
 
 /** Returns whether one of the sorted repairs overlaps `[from, to)`. */
-export function isRepaired(repairs: readonly Repair[], from: number, to: number): boolean {
+export function isRepaired(repairs: readonly SyntaxRepair[], from: number, to: number): boolean {
   const candidate = repairs[countBefore(repairs, (repair) => repair.to <= from)];
   return candidate !== undefined && candidate.from < to;
 }

@@ -4,7 +4,7 @@
  */
 
 import { limits } from '../tree/limits';
-import type { Repair } from './repair';
+import type { SyntaxRepair } from './repair';
 
 /** A line that begins with a key or with the dash of a list item. */
 interface Line {
@@ -37,8 +37,8 @@ interface Fit {
 }
 
 /** Returns a repair of the indentation for each line that fits its neighbours once it is moved by one column. */
-export function straySpaceRepairs(text: string): Repair[] {
-  const repairs: Repair[] = [];
+export function straySpaceRepairs(text: string): SyntaxRepair[] {
+  const repairs: SyntaxRepair[] = [];
   let lines = linesOf(text);
   while (repairs.length < limits.repairs) {
     const move = bestMove(lines);

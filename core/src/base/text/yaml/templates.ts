@@ -4,7 +4,7 @@
  */
 
 import { Lexical, lexicalClassesOf, lineEnd, lineStart } from './lexical';
-import type { Repair } from './repair';
+import type { SyntaxRepair } from './repair';
 
 /**
  * Matches the start of a template expression: Go and Helm `{{ }}`, Jinja `{{ }} {% %} {# #}`, ERB `<% %>`, shell
@@ -49,10 +49,10 @@ const maxExpressionLength = 4096;
  * none. An expression within a line becomes a word of the same length, so that positions do not shift. A statement (`{%
  * if … %}`) or an expression alone on its line (`{{- end }}`) becomes spaces.
  */
-export function findTemplates(text: string): readonly Repair[] {
+export function findTemplates(text: string): readonly SyntaxRepair[] {
   if (!mayHaveTemplate(text)) return [];
   const classes = lexicalClassesOf(text);
-  const repairs: Repair[] = [];
+  const repairs: SyntaxRepair[] = [];
   let previousEnd = 0;
   for (const match of text.matchAll(opener)) {
     const from = match.index;

@@ -9,7 +9,7 @@ import type { Peer, Region } from '../model/region';
 import type { Store } from '../model/store';
 
 /** A store that could take the copy. */
-export interface Candidate {
+export interface TargetCandidate {
   readonly store: Store;
   /** The store's location, with one number for each label, from coarse to fine. 0 stands for a missing label. */
   readonly code: LocationCode;
@@ -30,7 +30,7 @@ interface TiedStores {
 const maxCacheEntries = 64;
 
 export class ApartTargets {
-  private readonly candidates: readonly Candidate[];
+  private readonly candidates: readonly TargetCandidate[];
   /** The emptiest stores that are apart, keyed by the coarsest label values of the existing copies. */
   private readonly emptiestCache = new Map<string, TiedStores>();
 
@@ -39,7 +39,7 @@ export class ApartTargets {
    * can change with every new operator, so each search calls it again.
    */
   constructor(
-    candidates: readonly Candidate[],
+    candidates: readonly TargetCandidate[],
     private readonly hasRoom: (store: Store) => boolean,
   ) {
     // A store without the coarsest label cannot be known to be apart from any other.

@@ -9,7 +9,7 @@ import { regionStores } from '../model/cluster-view';
 import type { Store } from '../model/store';
 import { createMovePeer } from '../operator/build';
 import { engineKey, labelValue } from '../store/label';
-import { type Attempt, attemptOf } from './check-result';
+import { attemptOf, type RepairAttempt } from './check-result';
 import {
   noteWaiting,
   operatorRequestFor,
@@ -20,7 +20,7 @@ import {
 } from './rule-check';
 import { selectStoreToImprove, selectStoreToRemoveEvenIfBlocked } from './strategy';
 
-export function improveLocation(check: RuleCheck, ruleFit: RuleFit): Attempt {
+export function improveLocation(check: RuleCheck, ruleFit: RuleFit): RepairAttempt {
   const { rule } = ruleFit;
   if (rule.locationLabels.length === 0) return undefined;
   // Return early if the peers are as far apart as possible, as in most Regions. This shortcut is not taken while

@@ -9,7 +9,7 @@ import type { FailureCode, Trace } from '../trace';
 export type WaitReason = 'temporary' | 'no-store';
 
 /** What one of PD's checkers decided for a Region. It is empty if there is nothing to do. */
-export interface CheckResult {
+export interface CheckerResult {
   readonly operator?: Operator;
   readonly waiting?: WaitReason;
   /**
@@ -20,19 +20,19 @@ export interface CheckResult {
 }
 
 /** The result of one repair attempt: an operator, undefined if there is nothing to do, or an error. */
-export type Attempt = Operator | undefined | { readonly error: FailureCode };
+export type RepairAttempt = Operator | undefined | { readonly error: FailureCode };
 
-export function isOperator(attempt: Attempt): attempt is Operator {
+export function isOperator(attempt: RepairAttempt): attempt is Operator {
   return attempt !== undefined && !('error' in attempt);
 }
 
 /** Converts the result of building an operator to an attempt. A failed build fails only the attempt, not the whole check. */
-export function attemptOf(result: BuildResult): Attempt {
+export function attemptOf(result: BuildResult): RepairAttempt {
   return result.ok ? result.operator : { error: result.error.code };
 }
 
 /** Adds the attempt to the trace if it failed. `scope` names the checker and the repair. */
-export function traceFailure(trace: Trace | undefined, scope: string, attempt: Attempt): void {
+export function traceFailure(trace: Trace | undefined, scope: string, attempt: RepairAttempt): void {
   if (attempt !== undefined && 'error' in attempt) {
     trace?.({ what: 'failed', scope, code: attempt.error, figures: {} });
   }

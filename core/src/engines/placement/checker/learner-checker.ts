@@ -2,10 +2,10 @@
 import type { ClusterView } from '../model/cluster-view';
 import { isLearner, type Region } from '../model/region';
 import { createPromoteLearner } from '../operator/build';
-import type { CheckResult } from './check-result';
+import type { CheckerResult } from './check-result';
 
 /** Returns an operator for the first learner that can be promoted. */
-export function checkLearners(view: ClusterView, region: Region): CheckResult {
+export function checkLearners(view: ClusterView, region: Region): CheckerResult {
   for (const learner of region.peers.filter(isLearner)) {
     const result = createPromoteLearner({ view, region, description: 'promote-learner' }, learner);
     if (result.ok) return { operator: result.operator };

@@ -11,10 +11,10 @@ import {
   createRemovePeer,
 } from '../operator/build';
 import { isDisconnected } from '../store/state';
-import { type Attempt, attemptOf } from './check-result';
+import { attemptOf, type RepairAttempt } from './check-result';
 import { operatorRequestFor, type RuleCheck } from './rule-check';
 
-export function fixOrphanPeers(check: RuleCheck): Attempt {
+export function fixOrphanPeers(check: RuleCheck): RepairAttempt {
   const [first] = check.fit.orphanPeers;
   if (first === undefined) return undefined;
   const health = fitHealth(check);
@@ -59,7 +59,7 @@ function isPendingOrDown({ region }: RuleCheck, peer: Peer): boolean {
  * Replaces the down peer with the first healthy orphan that satisfies its rule. Witnesses, which hold no data, are
  * left out.
  */
-function replaceDownPeer(check: RuleCheck, downPeer: Peer): Attempt {
+function replaceDownPeer(check: RuleCheck, downPeer: Peer): RepairAttempt {
   if (downPeer.isWitness || !isOnDisconnectedStore(check, downPeer)) return undefined;
   for (const orphan of check.fit.orphanPeers) {
     const isReplacement =
@@ -75,7 +75,7 @@ function replaceDownPeer(check: RuleCheck, downPeer: Peer): Attempt {
 }
 
 /** Gives the orphan the role of the down peer, and removes the down peer. */
-function substituteOrphan(check: RuleCheck, orphan: Peer, downPeer: Peer): Attempt {
+function substituteOrphan(check: RuleCheck, orphan: Peer, downPeer: Peer): RepairAttempt {
   const request = operatorRequestFor(check, 'replace-down-peer-with-orphan-peer');
   if (orphan.role === 'learner' && downPeer.role === 'voter') {
     return attemptOf(createPromoteLearnerAndRemovePeer(request, orphan, downPeer.storeId));
@@ -91,7 +91,7 @@ function substituteOrphan(check: RuleCheck, orphan: Peer, downPeer: Peer): Attem
  * Removes an orphan if there are at least two. An unhealthy orphan may always be removed. A healthy one is removed only
  * if the Region has more peers than its rules need, and another healthy orphan remains.
  */
-function removeSurplus(check: RuleCheck): Attempt {
+function removeSurplus(check: RuleCheck): RepairAttempt {
   const { fit } = check;
   const orphans = fit.orphanPeers;
   if (orphans.length < 2) return undefined;
@@ -106,6 +106,6 @@ function removeSurplus(check: RuleCheck): Attempt {
   return undefined;
 }
 
-function remove(check: RuleCheck, description: string, peer: Peer): Attempt {
+function remove(check: RuleCheck, description: string, peer: Peer): RepairAttempt {
   return attemptOf(createRemovePeer(operatorRequestFor(check, description), peer.storeId));
 }

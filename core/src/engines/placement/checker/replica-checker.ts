@@ -9,15 +9,15 @@ import { isLearner, type Peer, peerById, type Region } from '../model/region';
 import { createAddPeer, createMovePeer, createRemovePeer, type OperatorRequest } from '../operator/build';
 import { downTimeMs, isUp } from '../store/state';
 import {
-  type Attempt,
   attemptOf,
-  type CheckResult,
+  type CheckerResult,
   isOperator,
+  type RepairAttempt,
   traceFailure,
   type WaitReason,
 } from './check-result';
 import {
-  type Selection,
+  type StoreSelection,
   type Strategy,
   selectStoreToAdd,
   selectStoreToFix,
@@ -28,7 +28,7 @@ import {
 const checkerName = 'replica-checker';
 
 /** Tries five repairs in order, and returns the first operator. */
-export function checkReplicas(view: ClusterView, region: Region, choose: Choose): CheckResult {
+export function checkReplicas(view: ClusterView, region: Region, choose: Choose): CheckerResult {
   const check = new ReplicaCheck(view, region, choose);
   return check.run();
 }
@@ -45,9 +45,9 @@ class ReplicaCheck {
     private readonly choose: Choose,
   ) {}
 
-  run(): CheckResult {
+  run(): CheckerResult {
     const { schedule } = this.view.config;
-    const repairs: readonly (readonly [boolean, string, PriorityLevel, () => Attempt])[] = [
+    const repairs: readonly (readonly [boolean, string, PriorityLevel, () => RepairAttempt])[] = [
       [schedule.enableRemoveDownReplica, 'down', 'high', () => this.fixDown()],
       [schedule.enableReplaceOfflineReplica, 'offline', 'high', () => this.fixOffline()],
       [schedule.enableMakeUpReplica, 'make-up', 'high', () => this.addMissingPeer()],
@@ -64,7 +64,7 @@ class ReplicaCheck {
     return this.waitingResult();
   }
 
-  private waitingResult(): CheckResult {
+  private waitingResult(): CheckerResult {
     return this.waiting === undefined ? {} : { waiting: this.waiting };
   }
 
@@ -72,7 +72,7 @@ class ReplicaCheck {
    * Replaces a down peer once its store has sent no heartbeat for `max-store-down-time`. The Region's leader also
    * reports how long the peer has been down, but that is ignored.
    */
-  private fixDown(): Attempt {
+  private fixDown(): RepairAttempt {
     for (const { peerId } of this.region.downPeers) {
       const peer = peerById(this.region, peerId);
       if (peer === undefined) continue;
@@ -88,7 +88,7 @@ class ReplicaCheck {
    * Replaces a peer on a store that is being removed. Does nothing if the Region has a learner, which means a repair
    * is in progress.
    */
-  private fixOffline(): Attempt {
+  private fixOffline(): RepairAttempt {
     if (this.region.peers.some(isLearner)) return undefined;
     for (const { storeId } of this.region.peers) {
       const store = this.view.store(storeId);
@@ -98,7 +98,7 @@ class ReplicaCheck {
     return undefined;
   }
 
-  private removeOrReplacePeer(storeId: number, cause: RepairCause): Attempt {
+  private removeOrReplacePeer(storeId: number, cause: RepairCause): RepairAttempt {
     if (this.hasExtraVoter()) {
       const request = this.request(`remove-extra-${cause}-replica`);
       return attemptOf(createRemovePeer(request, storeId));
@@ -109,7 +109,7 @@ class ReplicaCheck {
     );
   }
 
-  private addMissingPeer(): Attempt {
+  private addMissingPeer(): RepairAttempt {
     if (this.region.peers.length >= this.view.config.replication.maxReplicas) return undefined;
     const target = selectStoreToAdd(this.strategy('make-up'), regionStores(this.view, this.region));
     return this.buildForTarget(target, (id) =>
@@ -117,7 +117,7 @@ class ReplicaCheck {
     );
   }
 
-  private removeExtra(): Attempt {
+  private removeExtra(): RepairAttempt {
     if (!this.hasExtraVoter()) return undefined;
     const stores = regionStores(this.view, this.region);
     const oldStoreId = selectStoreToRemove(this.strategy('extra'), stores, 'any');
@@ -128,7 +128,7 @@ class ReplicaCheck {
     return attemptOf(createRemovePeer(this.request('remove-extra-replica'), oldStoreId));
   }
 
-  private improveLocation(): Attempt {
+  private improveLocation(): RepairAttempt {
     const strategy = this.strategy('location');
     const stores = regionStores(this.view, this.region);
     const oldStoreId = selectStoreToRemove(strategy, stores, 'any');
@@ -143,7 +143,10 @@ class ReplicaCheck {
    * Builds the operator if a store was selected. If the best stores are temporarily blocked, records that the Region
    * waits.
    */
-  private buildForTarget(target: Selection, buildOperator: (id: number) => Attempt): Attempt {
+  private buildForTarget(
+    target: StoreSelection,
+    buildOperator: (id: number) => RepairAttempt,
+  ): RepairAttempt {
     if (target.kind === 'store') return buildOperator(target.id);
     if (target.kind === 'blocked') this.waiting = 'temporary';
     return undefined;

@@ -8,11 +8,11 @@ import type { RegionFit, RuleFit } from '../fit/region-fit';
 import { matchesConstraints } from '../label-constraint';
 import { type ClusterView, storesOfPeers } from '../model/cluster-view';
 import { isLearner, type Peer, type Region } from '../model/region';
-import { peerRoleOf, type Rule } from '../model/rule';
+import { type PdRule, peerRoleOf } from '../model/rule';
 import type { Store } from '../model/store';
 import type { OperatorRequest } from '../operator/build';
 import type { WaitReason } from './check-result';
-import type { Selection, Strategy } from './strategy';
+import type { StoreSelection, Strategy } from './strategy';
 
 /** The state that PD's rule checker keeps between Regions. */
 export interface RuleCheckerMemory {
@@ -76,7 +76,7 @@ export function operatorRequestFor(
  */
 export function strategyFor(
   { view, region, choose }: RuleCheck,
-  rule: Rule,
+  rule: PdRule,
   repair: string,
   fastFailover: boolean,
 ): Strategy {
@@ -96,7 +96,7 @@ export function storesOfRuleFit({ view }: RuleCheck, { peers }: RuleFit): readon
 }
 
 /** Returns a new peer for a rule on a store. It has no id yet. */
-export function plannedPeer(storeId: number, rule: Rule, isWitness: boolean): Peer {
+export function plannedPeer(storeId: number, rule: PdRule, isWitness: boolean): Peer {
   return { id: 0, storeId, role: peerRoleOf(rule.role), isWitness };
 }
 
@@ -104,7 +104,7 @@ export function plannedPeer(storeId: number, rule: Rule, isWitness: boolean): Pe
  * Records why the Region waits after a selection that found no store. A `blocked` selection means that the best stores
  * are temporarily unavailable. Once any rule has recorded 'temporary', a later rule does not change it to 'no-store'.
  */
-export function noteWaiting({ sideResults }: RuleCheck, selection: Selection): void {
+export function noteWaiting({ sideResults }: RuleCheck, selection: StoreSelection): void {
   const isTemporary = selection.kind === 'blocked' || sideResults.waiting === 'temporary';
   sideResults.waiting = isTemporary ? 'temporary' : 'no-store';
 }

@@ -8,7 +8,7 @@ import { fitRegion } from '../fit/fit-region';
 import type { RegionFit, RuleFit } from '../fit/region-fit';
 import type { ClusterView } from '../model/cluster-view';
 import { isDown, isLeader, isLearner, isVoter, type Peer, type Region } from '../model/region';
-import type { Rule } from '../model/rule';
+import type { PdRule } from '../model/rule';
 import {
   createDemoteVoter,
   createNonWitnessPeer,
@@ -18,7 +18,7 @@ import {
 } from '../operator/build';
 import { downTimeMs, isUp } from '../store/state';
 import { improveLocation } from './better-location';
-import { type Attempt, attemptOf, type CheckResult, isOperator, traceFailure } from './check-result';
+import { attemptOf, type CheckerResult, isOperator, type RepairAttempt, traceFailure } from './check-result';
 import { fixOrphanPeers } from './orphan-peers';
 import {
   allowsLeader,
@@ -39,9 +39,9 @@ export interface RuleCheckInput {
   readonly fit?: RegionFit;
 }
 
-export function checkRules(input: RuleCheckInput): CheckResult {
+export function checkRules(input: RuleCheckInput): CheckerResult {
   const { view, region, choose, memory = emptyRuleCheckerMemory } = input;
-  const skip = (code: string): CheckResult => {
+  const skip = (code: string): CheckerResult => {
     view.trace?.({ what: 'passed', scope: checkerName, code });
     return {};
   };
@@ -58,7 +58,7 @@ export function checkRules(input: RuleCheckInput): CheckResult {
   return { operator, ...(offlineLeaderTo === undefined ? {} : { offlineLeaderTo }) };
 }
 
-function firstRepair(check: RuleCheck): CheckResult['operator'] {
+function firstRepair(check: RuleCheck): CheckerResult['operator'] {
   const orphanAttempt = fixOrphanPeers(check);
   if (isOperator(orphanAttempt)) return orphanAttempt;
   traceFailure(check.view.trace, `${checkerName}/orphans`, orphanAttempt);
@@ -75,7 +75,7 @@ function firstRepair(check: RuleCheck): CheckResult['operator'] {
  * Repairs one rule, in this order: missing peers, peers on stores that are down or being removed, wrong roles, a
  * better location.
  */
-function fixRule(check: RuleCheck, ruleFit: RuleFit): Attempt {
+function fixRule(check: RuleCheck, ruleFit: RuleFit): RepairAttempt {
   // With `swap`, another rule's peer may be moved away to free a store.
   if (ruleFit.peers.length < ruleFit.rule.count) return addRulePeer(check, ruleFit, 'swap');
   for (const peer of ruleFit.peers) {
@@ -93,7 +93,7 @@ function fixRule(check: RuleCheck, ruleFit: RuleFit): Attempt {
  * Returns the repair for a peer that is down, or whose store is being removed (offline). Returns `well` if the peer
  * needs no repair.
  */
-function fixDownOrOfflinePeer(check: RuleCheck, ruleFit: RuleFit, peer: Peer): Attempt | 'well' {
+function fixDownOrOfflinePeer(check: RuleCheck, ruleFit: RuleFit, peer: Peer): RepairAttempt | 'well' {
   const { view, region } = check;
   const store = view.store(peer.storeId);
   if (store === undefined) return 'well';
@@ -131,7 +131,7 @@ function availableWitness({ view, region }: RuleCheck, downPeer: Peer): Peer | u
 }
 
 /** Repairs a peer that is on the right store but has the wrong role. Source: checker/rule_checker.go, fixLooseMatchPeer. */
-function fixLooseMatch(check: RuleCheck, { rule }: RuleFit, peer: Peer): Attempt {
+function fixLooseMatch(check: RuleCheck, { rule }: RuleFit, peer: Peer): RepairAttempt {
   const leads = isLeader(check.region, peer);
   if (isLearner(peer) && rule.role !== 'learner') {
     return attemptOf(createPromoteLearner(operatorRequestFor(check, 'fix-peer-role'), peer));
@@ -149,14 +149,14 @@ function fixLooseMatch(check: RuleCheck, { rule }: RuleFit, peer: Peer): Attempt
 }
 
 /** Transfers the leader to the first peer that may lead. That can be the current leader, in which case the attempt fails. */
-function moveLeaderAway(check: RuleCheck): Attempt {
+function moveLeaderAway(check: RuleCheck): RepairAttempt {
   const target = check.region.peers.find((peer) => allowsLeader(check, peer));
   if (target === undefined) return { error: 'no-new-leader' };
   return attemptOf(createTransferLeader(operatorRequestFor(check, 'fix-follower-role'), target.storeId));
 }
 
 /** Turns the peer into a witness or into a full copy, whichever the rule requires. */
-function switchWitness(check: RuleCheck, rule: Rule, peer: Peer): Attempt {
+function switchWitness(check: RuleCheck, rule: PdRule, peer: Peer): RepairAttempt {
   const { region, isWitnessEnabled } = check;
   const wantsWitness = rule.isWitness && isWitnessEnabled;
   if (wantsWitness && !peer.isWitness) {

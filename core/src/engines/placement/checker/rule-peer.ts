@@ -5,11 +5,11 @@
 import { isRuleSatisfied, type RuleFit, ruleFitOfPeer } from '../fit/region-fit';
 import { matchesConstraints } from '../label-constraint';
 import { isDown, isLeader, isPending, type Peer } from '../model/region';
-import type { Rule } from '../model/rule';
+import type { PdRule } from '../model/rule';
 import { createAddPeer, createMovePeer, createReplaceLeaderPeer } from '../operator/build';
 import { withPriority } from '../operator/build-result';
 import { engineOf } from '../store/label';
-import { type Attempt, attemptOf, isOperator } from './check-result';
+import { attemptOf, isOperator, type RepairAttempt } from './check-result';
 import {
   allowsLeader,
   noteWaiting,
@@ -25,7 +25,7 @@ import { selectStoreToAdd, selectStoreToFix } from './strategy';
  * Adds a peer for a rule. All suitable stores may be occupied by the peers of other rules. With `'swap'`, one of those
  * peers is then moved away, which frees its store for a later attempt.
  */
-export function addRulePeer(check: RuleCheck, ruleFit: RuleFit, swap: 'swap' | 'no-swap'): Attempt {
+export function addRulePeer(check: RuleCheck, ruleFit: RuleFit, swap: 'swap' | 'no-swap'): RepairAttempt {
   const { rule } = ruleFit;
   const isWitness = rule.isWitness && check.isWitnessEnabled;
   const strategy = strategyFor(check, rule, 'add-rule-peer', isWitness);
@@ -41,7 +41,7 @@ export function addRulePeer(check: RuleCheck, ruleFit: RuleFit, swap: 'swap' | '
 }
 
 /** Frees a store that suits `ruleFit`, by moving another rule's peer away from it. That other rule must be satisfied. */
-function freeStoreOfOtherRule(check: RuleCheck, ruleFit: RuleFit): Attempt {
+function freeStoreOfOtherRule(check: RuleCheck, ruleFit: RuleFit): RepairAttempt {
   for (const peer of check.region.peers) {
     const store = check.view.store(peer.storeId);
     if (!matchesConstraints(store, ruleFit.rule.labelConstraints)) continue;
@@ -57,7 +57,7 @@ function freeStoreOfOtherRule(check: RuleCheck, ruleFit: RuleFit): Attempt {
  * Adds a TiFlash learner that a rule lacks. PD does this before it replaces a peer on a store that is being removed,
  * while the data can still be copied from that store.
  */
-export function addMissingTiflashLearner(check: RuleCheck): Attempt {
+export function addMissingTiflashLearner(check: RuleCheck): RepairAttempt {
   for (const ruleFit of check.fit.ruleFits) {
     if (ruleFit.peers.length >= ruleFit.rule.count || !isTiflashLearnerRule(ruleFit.rule)) continue;
     const attempt = addRulePeer(check, ruleFit, 'no-swap');
@@ -67,7 +67,7 @@ export function addMissingTiflashLearner(check: RuleCheck): Attempt {
 }
 
 /** Returns true for a rule as TiDB writes it for TiFlash: learners, with exactly one constraint `engine in [tiflash]`. */
-function isTiflashLearnerRule({ role, labelConstraints }: Rule): boolean {
+function isTiflashLearnerRule({ role, labelConstraints }: PdRule): boolean {
   const engines = labelConstraints.filter(({ key }) => key === 'engine');
   const [engine] = engines;
   return (
@@ -86,7 +86,12 @@ export type ReplaceCause = 'down' | 'offline' | 'swap-fit';
  * Moves a peer to another store. If the peer is the leader, the operator also transfers the leadership to the peer
  * that `chooseNextLeader` chooses.
  */
-export function replacePeer(check: RuleCheck, ruleFit: RuleFit, peer: Peer, cause: ReplaceCause): Attempt {
+export function replacePeer(
+  check: RuleCheck,
+  ruleFit: RuleFit,
+  peer: Peer,
+  cause: ReplaceCause,
+): RepairAttempt {
   const { rule } = ruleFit;
   const addsWitness = isFastFailover(check, rule, peer, cause);
   const strategy = strategyFor(check, rule, `replace-${cause}`, addsWitness);
@@ -121,7 +126,7 @@ export function replacePeer(check: RuleCheck, ruleFit: RuleFit, peer: Peer, caus
  */
 function isFastFailover(
   { view, isWitnessEnabled }: RuleCheck,
-  rule: Rule,
+  rule: PdRule,
   peer: Peer,
   cause: ReplaceCause,
 ): boolean {

@@ -6,13 +6,13 @@ import type { ClusterView } from '../model/cluster-view';
 import type { Key } from '../model/key';
 import type { Region } from '../model/region';
 import { createSplitRegion } from '../operator/split-region';
-import type { CheckResult } from './check-result';
+import type { CheckerResult } from './check-result';
 
 /**
  * Returns a split operator if one is needed. It splits at the labels' boundaries first. The resulting Regions are
  * checked again later, and are then split at the rules' boundaries.
  */
-export function checkSplit(view: ClusterView, region: Region): CheckResult {
+export function checkSplit(view: ClusterView, region: Region): CheckerResult {
   const { startKey, endKey } = region;
   const labelBoundaries = view.labels.splitKeys(startKey, endKey);
   if (labelBoundaries.length > 0) return split(view, region, 'labeler-split-region', labelBoundaries);
@@ -21,7 +21,7 @@ export function checkSplit(view: ClusterView, region: Region): CheckResult {
   return ruleBoundaries.length === 0 ? {} : split(view, region, 'rule-split-region', ruleBoundaries);
 }
 
-function split(view: ClusterView, region: Region, description: string, keys: readonly Key[]): CheckResult {
+function split(view: ClusterView, region: Region, description: string, keys: readonly Key[]): CheckerResult {
   const result = createSplitRegion({ view, region, description }, 'USEKEY', keys);
   if (result.ok) return { operator: result.operator };
   view.trace?.({ what: 'failed', scope: 'split-checker', code: result.error.code, figures: {} });

@@ -40,10 +40,10 @@ export interface Strategy {
 }
 
 /** The result of a selection: a store, `blocked` if the best stores are temporarily unavailable, or `none`. */
-export type Selection =
+export type StoreSelection =
   { readonly kind: 'store'; readonly id: number } | { readonly kind: 'blocked' } | { readonly kind: 'none' };
 
-const none: Selection = { kind: 'none' };
+const none: StoreSelection = { kind: 'none' };
 
 /**
  * How PD breaks a tie between equally good stores. `ordered`: PD iterates over a list and takes the first. `any`: PD
@@ -74,7 +74,11 @@ function targetFilters(
  * Selects the store for a new copy that is apart from `coStores`. If `old` is given, the selected store must be
  * further from `coStores` than `old` is.
  */
-export function selectStoreToAdd(strategy: Strategy, coStores: readonly Store[], old?: Store): Selection {
+export function selectStoreToAdd(
+  strategy: Strategy,
+  coStores: readonly Store[],
+  old?: Store,
+): StoreSelection {
   const { view, region, wanted, fastFailover } = strategy;
   const scoreToExceed = old === undefined ? -1 : distinctScore(wanted.locationLabels, coStores, old);
   // The precomputed table is faster, but cannot record a trace of the decision.
@@ -157,7 +161,11 @@ function byLoad({ config }: ClusterView, best: Ranking['best']): Ranking {
  * Selects a store to replace the store `oldId`, even in a worse location. Distances are measured from the other
  * `coStores`, or from the old store if there is no other.
  */
-export function selectStoreToFix(strategy: Strategy, coStores: readonly Store[], oldId: number): Selection {
+export function selectStoreToFix(
+  strategy: Strategy,
+  coStores: readonly Store[],
+  oldId: number,
+): StoreSelection {
   if (coStores.length === 0) return none;
   return selectStoreToAdd(strategy, coStores.length > 1 ? withoutStore(coStores, oldId) : coStores);
 }
@@ -167,7 +175,7 @@ export function selectStoreToImprove(
   strategy: Strategy,
   coStores: readonly Store[],
   oldId: number,
-): Selection {
+): StoreSelection {
   const oldStore = strategy.view.store(oldId);
   if (coStores.length === 0 || oldStore === undefined) return none;
   return selectStoreToAdd(strategy, withoutStore(coStores, oldId), oldStore);

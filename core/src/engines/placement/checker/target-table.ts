@@ -15,7 +15,7 @@ import type { Region } from '../model/region';
 import type { Store, StoreLabel } from '../model/store';
 import { regionScore } from '../score/region';
 import { locationOfLabels } from '../store/label';
-import { ApartTargets, type Candidate } from './apart-targets';
+import { ApartTargets, type TargetCandidate } from './apart-targets';
 import { constraintFilters, lastingFilters, strictFilter, type WantedLocation } from './target-filters';
 
 export class TargetTable {
@@ -59,7 +59,7 @@ export class TargetTable {
     this.codes = new Int32Array(this.stores.length * locationLabels.length);
     this.loads = new Float64Array(this.stores.length).fill(Number.POSITIVE_INFINITY);
     const stateFilter = strictFilter(isWitness);
-    const candidates: Candidate[] = [];
+    const candidates: TargetCandidate[] = [];
     for (const [storeIndex, store] of this.stores.entries()) {
       const code = this.encoder.of(store);
       for (let level = 0; level < code.length; level++) {

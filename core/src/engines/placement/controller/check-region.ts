@@ -2,7 +2,7 @@
  * Checks one Region as PD does on its patrol, the periodic scan of all Regions: it runs the checkers in order until
  * one returns an operator. Source: tikv/pd pkg/schedule/checker/checker_controller.go.
  */
-import type { CheckResult, WaitReason } from '../checker/check-result';
+import type { CheckerResult, WaitReason } from '../checker/check-result';
 import { checkJointState } from '../checker/joint-state-checker';
 import { checkLearners } from '../checker/learner-checker';
 import { type AdjacentRegions, checkMerge, type MergeCheckerState } from '../checker/merge-checker';
@@ -64,7 +64,7 @@ function repairOf({ view, region, choose, running, memory }: RegionCheck): Regio
  * Converts a checker's result. Copies field by field for speed: in V8, `...rest` here would cost as much as computing
  * the Region's fit.
  */
-function resultOf({ operator, waiting, offlineLeaderTo }: CheckResult): RegionCheckResult {
+function resultOf({ operator, waiting, offlineLeaderTo }: CheckerResult): RegionCheckResult {
   const operators = operator === undefined ? [] : [operator];
   if (waiting === undefined && offlineLeaderTo === undefined) return { operators };
   return {

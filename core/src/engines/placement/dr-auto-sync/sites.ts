@@ -5,9 +5,9 @@
  */
 import { majority } from '../../../base/facts/majority';
 import { matchesConstraints } from '../label-constraint';
-import type { Rule } from '../model/rule';
+import type { PdRule } from '../model/rule';
 import type { Store } from '../model/store';
-import type { Profile } from '../profile';
+import type { PdProfile } from '../profile';
 import { labelValue } from '../store/label';
 import { downTimeMs } from '../store/state';
 import type { DrAutoSyncConfig } from './status';
@@ -46,9 +46,9 @@ export interface VoterAvailability {
 export interface DrSettings {
   readonly config: DrAutoSyncConfig;
   /** All configured placement rules, including overridden ones. */
-  readonly rules: readonly Rule[];
+  readonly rules: readonly PdRule[];
   /** The behaviour of this PD version. */
-  readonly profile: Profile;
+  readonly profile: PdProfile;
 }
 
 export function voterAvailabilityOf(sites: DrSites, settings: DrSettings): VoterAvailability {
@@ -58,7 +58,7 @@ export function voterAvailabilityOf(sites: DrSites, settings: DrSettings): Voter
 }
 
 /** Counts the voters of the rules that cover the whole key space. Ignores `primary-replicas` and `dr-replicas`. */
-function votersByRules({ primary, dr }: DrSites, rules: readonly Rule[]): VoterAvailability {
+function votersByRules({ primary, dr }: DrSites, rules: readonly PdRule[]): VoterAvailability {
   const voterRules = rules.filter(
     ({ startKey, endKey, role }) => startKey === '' && endKey === '' && role !== 'learner',
   );
@@ -81,7 +81,7 @@ function votersByRules({ primary, dr }: DrSites, rules: readonly Rule[]): VoterA
  * Returns how many of a rule's voters remain in a site. It assumes the worst case: every down store that matches the
  * rule held one voter.
  */
-function votersLeft({ count, labelConstraints }: Rule, { up, down }: DrSite): number {
+function votersLeft({ count, labelConstraints }: PdRule, { up, down }: DrSite): number {
   const matching = (stores: readonly Store[]) =>
     stores.filter((store) => matchesConstraints(store, labelConstraints)).length;
   return Math.min(matching(up), Math.max(0, count - matching(down)));

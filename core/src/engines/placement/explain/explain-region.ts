@@ -12,7 +12,7 @@ import type { RegionFit } from '../fit/region-fit';
 import { type ClusterView, regionStores, tracedView } from '../model/cluster-view';
 import type { Operator } from '../model/operator';
 import { isDown, peerOnStore, type Region } from '../model/region';
-import type { Rule } from '../model/rule';
+import type { PdRule } from '../model/rule';
 import type { Store } from '../model/store';
 import { downTimeMs, isUp } from '../store/state';
 import type { TraceEntry } from '../trace';
@@ -34,7 +34,7 @@ export interface RegionExplanation {
 }
 
 export interface RuleTargets {
-  readonly rule: Rule | undefined;
+  readonly rule: PdRule | undefined;
   /**
    * The id of the store whose peer must be replaced, if there is one. The stores are then evaluated as targets for
    * its replacement.

@@ -5,7 +5,7 @@
  */
 import type { ClusterView } from '../model/cluster-view';
 import type { Store } from '../model/store';
-import type { Direction, Figures, RefusalCode } from '../trace';
+import type { Figures, RefusalCode, StoreSide } from '../trace';
 
 export type FilterResult = RefusalCode | undefined;
 
@@ -24,7 +24,7 @@ export const anySource = (): FilterResult => undefined;
 export function passesFilters(
   view: ClusterView,
   filters: readonly StoreFilter[],
-  direction: Direction,
+  direction: StoreSide,
   store: Store,
   scope: string,
 ): boolean {
@@ -50,7 +50,7 @@ export function selectStores(
   view: ClusterView,
   stores: readonly Store[],
   filters: readonly StoreFilter[],
-  direction: Direction,
+  direction: StoreSide,
   scope: string,
 ): readonly Store[] {
   return stores.filter((store) => passesFilters(view, filters, direction, store, scope));
@@ -66,7 +66,7 @@ export interface StoreRefusal {
 export function allRefusals(
   view: ClusterView,
   filters: readonly StoreFilter[],
-  direction: Direction,
+  direction: StoreSide,
   store: Store,
 ): readonly StoreRefusal[] {
   return filters.flatMap((filter) => {

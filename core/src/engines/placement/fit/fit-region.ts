@@ -8,7 +8,7 @@ import { matchesConstraints } from '../label-constraint';
 import { type LocationCode, locationCodes } from '../location-codes';
 import { type ClusterView, regionStores } from '../model/cluster-view';
 import { isDown, isLeader, isLearner, isPending, type Peer, type Region } from '../model/region';
-import type { Rule, RuleRole } from '../model/rule';
+import type { PdRule, RuleRole } from '../model/rule';
 import type { Store } from '../model/store';
 import { FitSearch } from './fit-search';
 import type { RegionFit, RuleFit } from './region-fit';
@@ -30,7 +30,7 @@ export function fitRegion(view: ClusterView, region: Region): RegionFit {
 export interface FitInput {
   readonly region: Region;
   /** The rules that apply to the Region, in order. */
-  readonly rules: readonly Rule[];
+  readonly rules: readonly PdRule[];
   /** The stores of the Region's peers, if PD knows them. */
   readonly stores: readonly Store[];
   readonly supportsWitness: boolean;
@@ -102,7 +102,7 @@ function sortedPeers(region: Region): readonly Peer[] {
  */
 function fillSearchRow(
   ruleIndex: number,
-  rule: Rule,
+  rule: PdRule,
   region: Region,
   peers: readonly Peer[],
   stores: readonly MaybeStore[],
@@ -153,7 +153,7 @@ function fillInDistances(
  */
 function ruleFitOf(
   ruleIndex: number,
-  rule: Rule,
+  rule: PdRule,
   peers: readonly Peer[],
   stores: readonly MaybeStore[],
 ): RuleFit {
@@ -182,7 +182,7 @@ function ruleFitOf(
 
 /** Returns true if a peer's role or witness flag differs from what the rule requires. */
 function differsFromRule(
-  rule: Pick<Rule, 'role' | 'isWitness'>,
+  rule: Pick<PdRule, 'role' | 'isWitness'>,
   isLearner: boolean,
   isWitness: boolean,
   leads: boolean,

@@ -4,12 +4,12 @@
  */
 import { matchesConstraints } from '../label-constraint';
 import type { Peer } from '../model/region';
-import type { Rule } from '../model/rule';
+import type { PdRule } from '../model/rule';
 import type { Store } from '../model/store';
 import { isolationScoreWith } from '../score/distinct';
 
 export interface RuleFit {
-  readonly rule: Rule;
+  readonly rule: PdRule;
   /** The peers that are assigned to the rule, healthy ones first. */
   readonly peers: readonly Peer[];
   readonly stores: readonly Store[];

@@ -2,19 +2,19 @@
  * Defines the "view": the snapshot of a cluster that PD's decisions read. A decision takes the time from the view,
  * and does no I/O.
  */
-import type { Profile } from '../profile';
+import type { PdProfile } from '../profile';
 import { newestProfile } from '../profile';
 import type { Trace } from '../trace';
 import { type Config, defaultConfig } from './config';
 import type { Key } from './key';
 import type { Peer, Region } from './region';
-import type { Rule } from './rule';
+import type { PdRule } from './rule';
 import type { Store } from './store';
 
 /** Looks up the placement rules of a key range. A "cut" is a key at which a rule starts or ends. */
 export interface RuleView {
   /** Returns the rules that apply, in order. Empty if no rule covers the range, or if the range spans a cut. */
-  readonly rulesFor: (startKey: Key, endKey: Key) => readonly Rule[];
+  readonly rulesFor: (startKey: Key, endKey: Key) => readonly PdRule[];
   /** Returns the cuts strictly inside the range, ascending. */
   readonly splitKeys: (startKey: Key, endKey: Key) => readonly Key[];
 }
@@ -31,7 +31,7 @@ export interface ClusterView {
   readonly nowMs: number;
   readonly config: Config;
   /** The behaviour that depends on PD's version. */
-  readonly profile: Profile;
+  readonly profile: PdProfile;
   /** The stores, ordered by id. PD iterates a hash map, so no decision may depend on this order. */
   readonly stores: readonly Store[];
   readonly store: (id: number) => Store | undefined;
@@ -48,7 +48,7 @@ export interface ClusterViewParts {
   readonly stores: readonly Store[];
   readonly nowMs?: number;
   readonly config?: Config;
-  readonly profile?: Profile;
+  readonly profile?: PdProfile;
   readonly rules?: RuleView;
   readonly labels?: RegionLabels;
   readonly hotRegions?: ReadonlySet<number>;

@@ -1,6 +1,6 @@
 /** Defines PD's operator: a list of steps that changes one Region. */
 import type { Region } from './region';
-import type { Step } from './step';
+import type { OperatorStep } from './step';
 
 /**
  * The kinds of operators, in PD's order. An operator can have several kinds. The one that comes first in this list
@@ -31,7 +31,7 @@ export interface Operator {
   /** In the order of `operatorKinds`. Empty for the kind that PD calls "unknown". */
   readonly kinds: readonly OperatorKind[];
   readonly priority: PriorityLevel;
-  readonly steps: readonly Step[];
+  readonly steps: readonly OperatorStep[];
 }
 
 /** Returns an operator for a Region. An operator of the kind `admin` is urgent. */
@@ -39,7 +39,7 @@ export function operatorOf(
   { id }: Region,
   description: string,
   kinds: readonly OperatorKind[],
-  steps: readonly Step[],
+  steps: readonly OperatorStep[],
 ): Operator {
   const orderedKinds = operatorKinds.filter((kind) => kinds.includes(kind));
   return {

@@ -13,7 +13,7 @@ export interface LabelConstraint {
   readonly values: readonly string[];
 }
 
-export interface Rule {
+export interface PdRule {
   readonly groupId: string;
   readonly id: string;
   /** The position of the rule within its group. Rules apply in ascending order. */

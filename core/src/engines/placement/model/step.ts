@@ -7,7 +7,7 @@ import type { Key } from './key';
 /** How TiKV finds the split keys: by scanning the Region, by estimating its middle, or from the step's `splitKeys`. */
 export type SplitPolicy = 'SCAN' | 'APPROXIMATE' | 'USEKEY';
 
-export type Step =
+export type OperatorStep =
   | {
       readonly type: 'TransferLeader';
       readonly fromStore: number;

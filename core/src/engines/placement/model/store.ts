@@ -6,7 +6,7 @@
  * - `Removing` (`Offline`): being drained.
  * - `Removed` (`Tombstone`): only the store's record remains.
  */
-export type NodeState = 'Preparing' | 'Serving' | 'Removing' | 'Removed';
+export type StoreLifeStage = 'Preparing' | 'Serving' | 'Removing' | 'Removed';
 
 export interface StoreLabel {
   readonly key: string;
@@ -17,7 +17,7 @@ export interface Store {
   readonly id: number;
   /** The labels in registration order. If two keys differ only by case, the first wins. */
   readonly labels: readonly StoreLabel[];
-  readonly nodeState: NodeState;
+  readonly nodeState: StoreLifeStage;
   /** The time of the last heartbeat. Null if there was none, which counts as down for an infinite time. */
   readonly lastHeartbeatMs: number | null;
 

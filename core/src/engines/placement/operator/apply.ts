@@ -9,7 +9,7 @@ import {
   revisedRegion,
   withLeader,
 } from '../model/region';
-import type { Step } from '../model/step';
+import type { OperatorStep } from '../model/step';
 
 /**
  * Returns the Region after an operator. `newId` gives the id of each new peer; the default is the Region's highest
@@ -19,7 +19,7 @@ export function applyOperator(region: Region, { steps }: Operator, newId?: () =>
   return steps.reduce((current, step) => afterStep(current, step, newId ?? (() => nextId(current))), region);
 }
 
-function afterStep(region: Region, step: Step, newId: () => number): Region {
+function afterStep(region: Region, step: OperatorStep, newId: () => number): Region {
   switch (step.type) {
     case 'AddPeer':
       return withPeer(region, createPeer(newId(), step.toStore, 'voter', step.isWitness));

@@ -6,9 +6,9 @@ import { mapped } from '../../../base/collections/mapped';
 import type { ClusterView } from '../model/cluster-view';
 import type { OperatorKind } from '../model/operator';
 import { isLearner, type Peer } from '../model/region';
-import type { Step } from '../model/step';
+import type { OperatorStep } from '../model/step';
 import { downTimeMs } from '../store/state';
-import type { Draft, PeersByStore } from './draft';
+import type { OperatorDraft, PeersByStore } from './draft';
 
 /** The remaining changes, each keyed by store id. */
 export interface RemainingChanges {
@@ -60,7 +60,7 @@ export class BuilderState {
   /** The peers after the steps so far. */
   readonly current: Map<number, Peer>;
   readonly todo: RemainingChanges;
-  readonly steps: Step[] = [];
+  readonly steps: OperatorStep[] = [];
   readonly kinds = new Set<OperatorKind>();
   /** For each added peer's store, the number of steps after which the peer exists. Original peers have no entry. */
   readonly addedAt = new Map<number, number>();
@@ -70,7 +70,7 @@ export class BuilderState {
   constructor(
     readonly view: ClusterView,
     // The Region's peers and leader before the operator (`origin`) and after it (`target`).
-    readonly draft: Draft,
+    readonly draft: OperatorDraft,
     // Whether the additions and the removals are "light", which exempts them from the stores' rate limits.
     readonly storeLimitExemptions: { readonly addsLight: boolean; readonly removesLight: boolean },
     usesJointConsensus: boolean,

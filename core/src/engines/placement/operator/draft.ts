@@ -6,15 +6,15 @@
 
 import type { ClusterView } from '../model/cluster-view';
 import { isInJointState, isLearner, type Peer, type Region, unhealthyStores } from '../model/region';
-import type { Rule, RuleRole } from '../model/rule';
+import type { PdRule, RuleRole } from '../model/rule';
 import type { BuildErrorCode } from '../trace';
 import type { BuildError } from './build-result';
-import type { Change, Intent } from './intent';
+import type { IntendedChange, Intent } from './intent';
 
 /** Peers by store id. A Region has at most one peer on a store. */
 export type PeersByStore = ReadonlyMap<number, Peer>;
 
-export interface Draft {
+export interface OperatorDraft {
   /** The peers before the operator. */
   readonly origin: PeersByStore;
   /** The store id of the leader before the operator. */
@@ -28,11 +28,11 @@ export interface Draft {
   /** The role that the peer on each store should have in the end, by store id. */
   readonly expectedRoles: ReadonlyMap<number, RuleRole>;
   /** The rules that decide which peers may lead. Empty if rules are ignored or off. */
-  readonly rules: readonly Rule[];
+  readonly rules: readonly PdRule[];
 }
 
 type DraftResult =
-  { readonly ok: true; readonly draft: Draft } | { readonly ok: false; readonly error: BuildError };
+  { readonly ok: true; readonly draft: OperatorDraft } | { readonly ok: false; readonly error: BuildError };
 
 export function buildFailure(
   code: BuildErrorCode,
@@ -73,7 +73,7 @@ export function draftOf(view: ClusterView, region: Region, intent: Intent): Draf
   };
 }
 
-type Precheck = { readonly ok: true; readonly rules: readonly Rule[] } | ReturnType<typeof buildFailure>;
+type Precheck = { readonly ok: true; readonly rules: readonly PdRule[] } | ReturnType<typeof buildFailure>;
 
 /** Checks that an operator can be built for the Region at all, and returns the placement rules that it must respect. */
 function precheckRegion(view: ClusterView, region: Region, intent: Intent, origin: PeersByStore): Precheck {
@@ -103,7 +103,7 @@ class DraftEditor {
   }
 
   /** Applies a change, or returns the reason why it is invalid. */
-  applyChange(change: Change): BuildError | undefined {
+  applyChange(change: IntendedChange): BuildError | undefined {
     switch (change.do) {
       case 'addPeer':
         return this.add(change.peer);

@@ -4,7 +4,7 @@
  */
 import type { Operator } from '../model/operator';
 import type { Region } from '../model/region';
-import type { Step } from '../model/step';
+import type { OperatorStep } from '../model/step';
 import type { Balance } from '../score/tolerance';
 
 export interface StoreInfluence {
@@ -60,7 +60,7 @@ export class Influence {
     return this.changedStoreIds;
   }
 
-  private addStep(step: Step, region: Region): void {
+  private addStep(step: OperatorStep, region: Region): void {
     const sizeMib = region.approximateSizeMib;
     switch (step.type) {
       case 'TransferLeader':

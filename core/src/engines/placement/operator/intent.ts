@@ -7,7 +7,7 @@ import type { OperatorKind } from '../model/operator';
 import type { Peer } from '../model/region';
 import type { RuleRole } from '../model/rule';
 
-export type Change =
+export type IntendedChange =
   | { readonly do: 'addPeer'; readonly peer: Peer }
   | { readonly do: 'removePeer'; readonly storeId: number }
   | { readonly do: 'promoteLearner'; readonly storeId: number }
@@ -23,7 +23,7 @@ export interface Intent {
   readonly description: string;
   readonly kinds: readonly OperatorKind[];
   /** The changes, in the order in which the builder applies them. */
-  readonly changes: readonly Change[];
+  readonly changes: readonly IntendedChange[];
   /** The role that the peer on each store should have in the end, by store id. It guides the choice of the leader. */
   readonly expectedRoles?: ReadonlyMap<number, RuleRole>;
   /** True if the Region may be in joint consensus. */

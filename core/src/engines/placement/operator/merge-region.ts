@@ -4,7 +4,7 @@
  */
 import { type Operator, operatorOf } from '../model/operator';
 import { isInJointState, isLearner, peerOnStore, type Region } from '../model/region';
-import type { Step } from '../model/step';
+import type { OperatorStep } from '../model/step';
 import type { OperatorRequest } from './build';
 import type { BuildError } from './build-result';
 import { buildOperator } from './builder';
@@ -22,7 +22,7 @@ export function createMergeRegion(request: OperatorRequest, target: Region): Mer
   const { view, region, description, kinds = [] } = request;
   if (isInJointState(region) || isInJointState(target)) return buildFailure('in-joint-state');
   const mergeStep = { type: 'MergeRegion', fromRegion: region.id, toRegion: target.id } as const;
-  let moveSteps: readonly Step[] = [];
+  let moveSteps: readonly OperatorStep[] = [];
   let allKinds = kinds;
   if (!hasSamePlacement(region, target)) {
     // The id 0 marks a peer that is only planned.

@@ -5,7 +5,7 @@
 import type { RuleGroup } from '../model/rule';
 import type { RuleError, RuleResult } from './rule-error';
 import { RulePatch, type RuleSet } from './rule-set';
-import { type RuleContext, type RuleDraft, validateRule } from './validate';
+import { type RuleDraft, type RuleValidationContext, validateRule } from './validate';
 
 /** A rule group with all its rules, which are not validated yet. */
 export interface RuleBundle extends RuleGroup {
@@ -36,7 +36,11 @@ export type RuleChange =
   | { readonly do: 'deleteBundle'; readonly id: string; readonly isPattern: boolean };
 
 /** Returns the rule set after a change, or the reason why PD refuses the whole change. */
-export function changeRules(before: RuleSet, change: RuleChange, context: RuleContext): RuleResult<RuleSet> {
+export function changeRules(
+  before: RuleSet,
+  change: RuleChange,
+  context: RuleValidationContext,
+): RuleResult<RuleSet> {
   const patch = new RulePatch(before);
   const error = addToPatch(before, patch, change, context);
   return error === undefined ? patch.apply() : { ok: false, error };
@@ -47,7 +51,7 @@ function addToPatch(
   before: RuleSet,
   patch: RulePatch,
   change: RuleChange,
-  context: RuleContext,
+  context: RuleValidationContext,
 ): RuleError | undefined {
   switch (change.do) {
     case 'setRules':
@@ -70,7 +74,7 @@ function addToPatch(
 function setRules(
   patch: RulePatch,
   drafts: readonly RuleDraft[],
-  context: RuleContext,
+  context: RuleValidationContext,
 ): RuleError | undefined {
   for (const draft of drafts) {
     const validated = validateRule(draft, context);
@@ -84,7 +88,7 @@ function addBatch(
   before: RuleSet,
   patch: RulePatch,
   steps: readonly BatchStep[],
-  context: RuleContext,
+  context: RuleValidationContext,
 ): RuleError | undefined {
   for (const step of steps) {
     if (step.action === 'add') {
@@ -104,7 +108,7 @@ function setBundles(
   patch: RulePatch,
   bundles: readonly RuleBundle[],
   replacesAllGroups: boolean,
-  context: RuleContext,
+  context: RuleValidationContext,
 ): RuleError | undefined {
   dropGroups(before, patch, (id) => replacesAllGroups || bundles.some((bundle) => bundle.id === id));
   for (const { rules, id, index, override: groupOverrides } of bundles) {

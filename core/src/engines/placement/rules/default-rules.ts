@@ -3,7 +3,7 @@
  * placement/rule_manager.go, Initialize.
  */
 import type { ReplicationConfig } from '../model/config';
-import type { Rule, RuleGroup } from '../model/rule';
+import type { PdRule, RuleGroup } from '../model/rule';
 
 /**
  * Returns the rule `pd/default` for the replication settings. If witnesses are allowed and there are at least three
@@ -12,9 +12,9 @@ import type { Rule, RuleGroup } from '../model/rule';
 export function defaultRules(
   { maxReplicas, locationLabels, isolationLevel }: ReplicationConfig,
   allowsWitness: boolean,
-): readonly Rule[] {
+): readonly PdRule[] {
   const witnessCount = allowsWitness && maxReplicas >= 3 ? Math.trunc(maxReplicas / 2) : 0;
-  const voterRule: Rule = {
+  const voterRule: PdRule = {
     startKey: '',
     endKey: '',
     groupId: 'pd',
@@ -41,7 +41,7 @@ export function tiflashRule(
   { startKey, endKey }: { readonly startKey: string; readonly endKey: string },
   count: number,
   locationLabels: readonly string[],
-): Rule {
+): PdRule {
   return {
     startKey,
     endKey,

@@ -2,12 +2,12 @@
  * Sorts placement rules and resolves their overrides. Source: tikv/pd pkg/schedule/placement/rule.go, compareRule and
  * prepareRulesForApply.
  */
-import type { Rule, RuleGroup } from '../model/rule';
+import type { PdRule, RuleGroup } from '../model/rule';
 
 /** The rule groups, keyed by id. A group without an entry has index 0 and overrides nothing. */
-export type Groups = ReadonlyMap<string, RuleGroup>;
+export type RuleGroups = ReadonlyMap<string, RuleGroup>;
 
-export function groupOf(groups: Groups, id: string): RuleGroup {
+export function groupOf(groups: RuleGroups, id: string): RuleGroup {
   return groups.get(id) ?? { id, index: 0, override: false };
 }
 
@@ -25,7 +25,7 @@ export function compareText(a: string, b: string): number {
 }
 
 /** Compares rules by group index, group id, rule index and rule id. */
-export function compareRules(groups: Groups, a: Rule, b: Rule): number {
+export function compareRules(groups: RuleGroups, a: PdRule, b: PdRule): number {
   return (
     groupOf(groups, a.groupId).index - groupOf(groups, b.groupId).index ||
     compareText(a.groupId, b.groupId) ||
@@ -38,9 +38,9 @@ export function compareRules(groups: Groups, a: Rule, b: Rule): number {
  * Returns the sorted rules that remain after overrides. An overriding rule drops the earlier rules of its group, and
  * an overriding group drops the rules of all earlier groups.
  */
-export function rulesThatApply(sorted: readonly Rule[], groups: Groups): readonly Rule[] {
-  let earlierGroupsRules: readonly Rule[] = [];
-  let currentGroupRules: Rule[] = [];
+export function rulesThatApply(sorted: readonly PdRule[], groups: RuleGroups): readonly PdRule[] {
+  let earlierGroupsRules: readonly PdRule[] = [];
+  let currentGroupRules: PdRule[] = [];
   let currentGroupId: string | undefined;
   for (const rule of sorted) {
     if (rule.groupId !== currentGroupId) {

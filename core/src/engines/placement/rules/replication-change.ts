@@ -4,18 +4,18 @@
  * server/server.go, SetReplicationConfig.
  */
 import type { ReplicationConfig } from '../model/config';
-import type { Rule } from '../model/rule';
+import type { PdRule } from '../model/rule';
 
 export type ReplicationRefusal =
   'isolation-level-unknown' | 'default-rule-missing' | 'default-rule-narrowed' | 'default-rule-differs';
 
 export type ReplicationChange =
-  | { readonly ok: true; readonly rules: readonly Rule[] }
+  | { readonly ok: true; readonly rules: readonly PdRule[] }
   | { readonly ok: false; readonly refusal: ReplicationRefusal };
 
 /** Returns the rules after the change, or the reason why PD refuses it. */
 export function changeReplication(
-  rules: readonly Rule[],
+  rules: readonly PdRule[],
   before: ReplicationConfig,
   after: ReplicationConfig,
 ): ReplicationChange {
@@ -30,7 +30,7 @@ export function changeReplication(
     return { ok: false, refusal: 'default-rule-narrowed' };
   const settingsInRule: ReplicationConfig = { ...before, ...defaultRule, maxReplicas: defaultRule.count };
   if (!hasSameMirroredSettings(settingsInRule, before)) return { ok: false, refusal: 'default-rule-differs' };
-  const updatedRule: Rule = { ...defaultRule, count: after.maxReplicas, locationLabels, isolationLevel };
+  const updatedRule: PdRule = { ...defaultRule, count: after.maxReplicas, locationLabels, isolationLevel };
   return { ok: true, rules: rules.map((other) => (other === defaultRule ? updatedRule : other)) };
 }
 

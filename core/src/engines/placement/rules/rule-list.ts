@@ -4,18 +4,18 @@
  */
 import type { RuleView } from '../model/cluster-view';
 import type { Key } from '../model/key';
-import type { Rule } from '../model/rule';
+import type { PdRule } from '../model/rule';
 import { covers, cutsInside, cutsOf, segmentOf } from '../ranges';
-import { compareRules, type Groups, rulesThatApply } from './order';
+import { compareRules, type RuleGroups, rulesThatApply } from './order';
 import type { RuleError, RuleResult } from './rule-error';
 
 /** A range in which the rules do not change. It ends where the next range of the list starts. */
 export interface RuleRange {
   readonly startKey: Key;
   /** All rules that cover the range, in order. */
-  readonly rules: readonly Rule[];
+  readonly rules: readonly PdRule[];
   /** The rules that remain after overrides. */
-  readonly applied: readonly Rule[];
+  readonly applied: readonly PdRule[];
 }
 
 export type RuleList = readonly RuleRange[];
@@ -24,7 +24,7 @@ export type RuleList = readonly RuleRange[];
  * Returns the ranges of the rules, or the reason why PD refuses the rules. As in PD, the keys before the first range
  * need no rule.
  */
-export function ruleList(rules: readonly Rule[], groups: Groups): RuleResult<RuleList> {
+export function ruleList(rules: readonly PdRule[], groups: RuleGroups): RuleResult<RuleList> {
   if (rules.length === 0)
     return { ok: false, error: { code: 'no-rule-left', pd: 'ErrBuildRuleList', figures: {} } };
   const sorted = [...rules].sort((a, b) => compareRules(groups, a, b));
@@ -40,14 +40,14 @@ export function ruleList(rules: readonly Rule[], groups: Groups): RuleResult<Rul
   return { ok: true, value: list };
 }
 
-function rangeErrorOf(applied: readonly Rule[], startKey: Key, endKey: Key): RuleError | undefined {
+function rangeErrorOf(applied: readonly PdRule[], startKey: Key, endKey: Key): RuleError | undefined {
   const refuse = (code: RuleError['code']): RuleError => ({
     code,
     pd: 'ErrBuildRuleList',
     figures: { startKey, endKey },
   });
   if (applied.length === 0) return refuse('range-without-rule');
-  const peerCountOf = (role: Rule['role']) =>
+  const peerCountOf = (role: PdRule['role']) =>
     applied.reduce((sum, rule) => (rule.role === role ? sum + rule.count : sum), 0);
   if (peerCountOf('leader') > 1) return refuse('range-many-leaders');
   return peerCountOf('leader') + peerCountOf('voter') < 1 ? refuse('range-without-voter') : undefined;

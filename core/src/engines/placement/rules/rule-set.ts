@@ -1,12 +1,12 @@
 /** Defines PD's set of placement rules and rule groups, and patches to that set. Source: placement/config.go. */
-import type { Rule, RuleGroup } from '../model/rule';
-import { compareRules, compareText, type Groups, groupOf } from './order';
+import type { PdRule, RuleGroup } from '../model/rule';
+import { compareRules, compareText, groupOf, type RuleGroups } from './order';
 import type { RuleResult } from './rule-error';
 import { type RuleList, ruleList } from './rule-list';
 
 export interface RuleSet {
   /** The rules in PD's order. */
-  readonly rules: readonly Rule[];
+  readonly rules: readonly PdRule[];
   /** The groups that have rules or non-default settings, ordered by index and then by id. */
   readonly groups: readonly RuleGroup[];
   /** The same rules, arranged by key range. */
@@ -14,7 +14,7 @@ export interface RuleSet {
 }
 
 /** Builds a rule set, or returns the reason why PD would refuse it. */
-export function ruleSet(rules: readonly Rule[], groups: readonly RuleGroup[]): RuleResult<RuleSet> {
+export function ruleSet(rules: readonly PdRule[], groups: readonly RuleGroup[]): RuleResult<RuleSet> {
   const groupsById = new Map(groups.filter(hasNonDefaultSettings).map((group) => [group.id, group]));
   const list = ruleList(rules, groupsById);
   if (!list.ok) return list;
@@ -39,12 +39,12 @@ function hasNonDefaultSettings({ index, override }: RuleGroup): boolean {
  * wins, and null deletes a rule.
  */
 export class RulePatch {
-  private readonly rules = new Map<string, Rule | null>();
+  private readonly rules = new Map<string, PdRule | null>();
   private readonly groups = new Map<string, RuleGroup>();
 
   constructor(private readonly before: RuleSet) {}
 
-  setRule(rule: Rule): void {
+  setRule(rule: PdRule): void {
     this.rules.set(keyOf(rule.groupId, rule.id), rule);
   }
 
@@ -62,11 +62,11 @@ export class RulePatch {
   }
 
   apply(): RuleResult<RuleSet> {
-    const rules = new Map<string, Rule | null>(
+    const rules = new Map<string, PdRule | null>(
       this.before.rules.map((rule) => [keyOf(rule.groupId, rule.id), rule]),
     );
     for (const [key, rule] of this.rules) rules.set(key, rule);
-    const groups: Groups = new Map([
+    const groups: RuleGroups = new Map([
       ...this.before.groups.map((group) => [group.id, group] as const),
       ...this.groups,
     ]);

@@ -8,7 +8,7 @@ import type { Key } from '../model/key';
 import {
   constraintOperators,
   type LabelConstraint,
-  type Rule,
+  type PdRule,
   type RuleRole,
   ruleRoles,
 } from '../model/rule';
@@ -16,7 +16,7 @@ import type { Store } from '../model/store';
 import type { RuleError, RuleErrorCode, RuleResult } from './rule-error';
 
 /** A rule before validation. Its role, the `op` of its constraints, and its start and end keys may be any text. */
-export interface RuleDraft extends Omit<Rule, 'role' | 'labelConstraints'> {
+export interface RuleDraft extends Omit<PdRule, 'role' | 'labelConstraints'> {
   readonly role: string;
   readonly labelConstraints: readonly ConstraintDraft[];
 }
@@ -27,7 +27,7 @@ export interface ConstraintDraft {
   readonly values: readonly string[];
 }
 
-export interface RuleContext {
+export interface RuleValidationContext {
   /** PD's `key-type`. With `table` or `txn`, the start and end keys must be in TiKV's memcomparable encoding. */
   readonly keyType: string;
   readonly maxReplicas: number;
@@ -38,7 +38,7 @@ export interface RuleContext {
 }
 
 /** Returns the validated rule, or the first error that PD would report. */
-export function validateRule(draft: RuleDraft, context: RuleContext): RuleResult<Rule> {
+export function validateRule(draft: RuleDraft, context: RuleValidationContext): RuleResult<PdRule> {
   const checks = new RuleChecks(draft, context);
   const error = checks.firstError();
   return error === undefined ? { ok: true, value: checks.validatedRule() } : { ok: false, error };
@@ -53,7 +53,7 @@ class RuleChecks {
 
   constructor(
     private readonly draft: RuleDraft,
-    private readonly context: RuleContext,
+    private readonly context: RuleValidationContext,
   ) {
     this.groupId = draft.groupId === '' ? (context.groupId ?? '') : draft.groupId;
     this.startKey = draft.startKey.toLowerCase();
@@ -80,7 +80,7 @@ class RuleChecks {
   }
 
   /** Returns the rule as PD stores it. Call it only after `firstError` found no error. */
-  validatedRule(): Rule {
+  validatedRule(): PdRule {
     const { draft, groupId, startKey, endKey } = this;
     return {
       ...draft,

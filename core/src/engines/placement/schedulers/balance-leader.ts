@@ -17,7 +17,7 @@ import { createTransferLeader } from '../operator/build';
 import type { Balance } from '../score/tolerance';
 import { MoveEvaluator, scoreWithInfluence, selectEligibleStores } from './balance';
 import { CandidateStores } from './candidate-stores';
-import { followerStores, groupsByScore, type Scheduling, searchRegionsOn } from './scheduling';
+import { followerStores, groupsByScore, type SchedulerRound, searchRegionsOn } from './scheduling';
 
 const schedulerName = 'balance-leader-scheduler';
 const storeFilters = [storeStateFilter({ transferLeader: true }), specialUseFilter()];
@@ -27,7 +27,7 @@ const regionFilters = [regionPendingFilter, regionDownFilter];
 export const balanceLeaderBatch = 4;
 
 /** Returns up to `batch` operators, each for a different Region. */
-export function balanceLeader(input: Scheduling, batch: number): readonly Operator[] {
+export function balanceLeader(input: SchedulerRound, batch: number): readonly Operator[] {
   const { view } = input;
   // Copy the influence, because the round adds its own operators to it and must not change the caller's object.
   const scheduling = { ...input, influence: input.influence.copy() };
@@ -69,7 +69,7 @@ export function balanceLeader(input: Scheduling, batch: number): readonly Operat
 }
 
 interface Round {
-  readonly scheduling: Scheduling;
+  readonly scheduling: SchedulerRound;
   readonly balance: Balance;
   /** The Regions that already have an operator in this round. */
   readonly usedRegionIds: Set<number>;

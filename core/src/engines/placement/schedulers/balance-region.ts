@@ -27,7 +27,7 @@ import { MoveEvaluator, scoreWithInfluence, selectEligibleStores } from './balan
 import type { PeerClass } from './region-index';
 import {
   groupEqualScores,
-  type Scheduling,
+  type SchedulerRound,
   type Scored,
   type Shortlist,
   searchRegionsOn,
@@ -42,7 +42,7 @@ const peerClasses: readonly PeerClass[] = ['pending', 'follower', 'leader', 'lea
 
 /** The state of one search for a move from a source store to a target store. */
 interface Round {
-  readonly scheduling: Scheduling;
+  readonly scheduling: SchedulerRound;
   readonly evaluator: MoveEvaluator;
   /**
    * The possible sources that have not been tried yet, in groups of equal score, the emptiest first. A move's target
@@ -54,7 +54,7 @@ interface Round {
 }
 
 /** Runs one round and returns at most one operator. */
-export function balanceRegion(scheduling: Scheduling): readonly Operator[] {
+export function balanceRegion(scheduling: SchedulerRound): readonly Operator[] {
   const operator = new RegionBalancer(scheduling).next();
   return operator === undefined ? [] : [operator];
 }
@@ -69,7 +69,7 @@ export class RegionBalancer {
   /** The sources, the emptiest first. */
   private readonly scoredSources: Scored<Store>[];
 
-  constructor(private readonly scheduling: Scheduling) {
+  constructor(private readonly scheduling: SchedulerRound) {
     const eligibleStores = selectEligibleStores(scheduling.view, storeFilters, schedulerName);
     this.evaluator = new MoveEvaluator(scheduling, balance, eligibleStores);
     this.targets = eligibleStores.targets;

@@ -16,10 +16,14 @@ import {
   tolerantRatio,
   tolerantResource,
 } from '../score/tolerance';
-import type { Scheduling } from './scheduling';
+import type { SchedulerRound } from './scheduling';
 
 /** Returns the score by which stores are sorted. It includes the influence of running operators, but no tolerance. */
-export function scoreWithInfluence({ view, influence }: Scheduling, balance: Balance, store: Store): number {
+export function scoreWithInfluence(
+  { view, influence }: SchedulerRound,
+  balance: Balance,
+  store: Store,
+): number {
   return resourceScore(view.config, balance, store, influence.amountOn(store.id, balance));
 }
 
@@ -63,7 +67,7 @@ export class MoveEvaluator {
   private maxSourceScoreCache: number | undefined;
 
   constructor(
-    private readonly scheduling: Scheduling,
+    private readonly scheduling: SchedulerRound,
     private readonly balance: Balance,
     private readonly eligibleStores: EligibleStores,
   ) {

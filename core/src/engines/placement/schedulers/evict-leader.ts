@@ -11,7 +11,7 @@ import type { Operator } from '../model/operator';
 import { unhealthyStores } from '../model/region';
 import { createTransferLeader } from '../operator/build';
 import type { KeyRange } from '../ranges';
-import { followerStores, regionsOn, type Scheduling } from './scheduling';
+import { followerStores, regionsOn, type SchedulerRound } from './scheduling';
 
 const schedulerName = 'evict-leader-scheduler';
 const stateFilter = storeStateFilter({ transferLeader: true });
@@ -27,7 +27,7 @@ export type EvictedStores = ReadonlyMap<number, readonly KeyRange[]>;
  * each pass tries one Region of each store.
  */
 export function evictLeader(
-  scheduling: Scheduling,
+  scheduling: SchedulerRound,
   stores: EvictedStores,
   batch: number,
 ): readonly Operator[] {
@@ -44,7 +44,7 @@ export function evictLeader(
 }
 
 /** Returns the transfer of one leader off the store, or an empty list. It prefers a Region without pending or down peers. */
-function evictOnce(scheduling: Scheduling, storeId: number): readonly Operator[] {
+function evictOnce(scheduling: SchedulerRound, storeId: number): readonly Operator[] {
   const healthyRegions = regionsOn(scheduling, storeId, 'leader', [regionPendingFilter, regionDownFilter]);
   const hasHealthyRegion = healthyRegions.length > 0;
   const region = scheduling.choose(

@@ -60,7 +60,7 @@ export const searchSome: RegionSearch = (regions, choose, attempt) => {
   return undefined;
 };
 
-export interface Scheduling {
+export interface SchedulerRound {
   readonly view: ClusterView;
   readonly regions: RegionIndex;
   /** Picks one of several equally good options. */
@@ -84,7 +84,7 @@ export const allKeys: readonly KeyRange[] = [{ startKey: '', endKey: '' }];
  * Returns the Regions whose peer on the store is of `peerClass`, such as leader or pending, and that pass every filter.
  */
 export function regionsOn(
-  { view, regions, ranges }: Pick<Scheduling, 'view' | 'regions' | 'ranges'>,
+  { view, regions, ranges }: Pick<SchedulerRound, 'view' | 'regions' | 'ranges'>,
   storeId: number,
   peerClass: PeerClass,
   filters: readonly RegionFilter[],
@@ -99,7 +99,7 @@ export function regionsOn(
  * search draws.
  */
 export function searchRegionsOn(
-  { regions, ranges, search, choose }: Scheduling,
+  { regions, ranges, search, choose }: SchedulerRound,
   storeId: number,
   peerClass: PeerClass,
   attempt: (region: Region, shortlist: Shortlist) => readonly Operator[],

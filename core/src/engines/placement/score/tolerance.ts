@@ -8,11 +8,11 @@ import type { Store } from '../model/store';
 import { leaderScore } from './leader';
 import { regionScore } from './region';
 
-export type Resource = 'leader' | 'region';
+export type BalancedResource = 'leader' | 'region';
 
 /** What is balanced. Leaders are measured as `policy` says, and Regions by size. */
 export interface Balance {
-  readonly resource: Resource;
+  readonly resource: BalancedResource;
   readonly policy: LeaderPolicy;
 }
 

@@ -6,7 +6,7 @@
 import { cached } from '../../../base/collections/maps';
 import { matchesConstraints } from '../label-constraint';
 import { isolationIndexOf, isolationKey } from '../location';
-import type { Rule } from '../model/rule';
+import type { PdRule } from '../model/rule';
 import type { Store } from '../model/store';
 import { engineKey, labelValue, locationOf } from '../store/label';
 import { type PairMatrix, pairMatrix } from './pair-matrix';
@@ -16,7 +16,7 @@ export const noStore = -1;
 
 /** A rule, and the range of its slots within a row. */
 export interface SlotRule {
-  readonly rule: Rule;
+  readonly rule: PdRule;
   readonly firstSlot: number;
   readonly count: number;
   /** The indexes of the stores that the rule may use. */
@@ -57,12 +57,12 @@ export class Rows {
    */
   constructor(
     readonly count: number,
-    rules: readonly Rule[],
+    rules: readonly PdRule[],
     stores: readonly Store[],
     allowed: Uint8Array,
     readonly copySize: number,
   ) {
-    const matches = (rule: Rule, store: Store) => matchesConstraints(store, rule.labelConstraints);
+    const matches = (rule: PdRule, store: Store) => matchesConstraints(store, rule.labelConstraints);
     const matrixCache = new Map<string, PairMatrix>();
     let firstSlot = 0;
     this.rules = rules.map((rule, ruleIndex): SlotRule => {
@@ -217,7 +217,7 @@ export class Rows {
   };
 }
 
-function isolationDomainsOf(rule: Rule, stores: readonly Store[]) {
+function isolationDomainsOf(rule: PdRule, stores: readonly Store[]) {
   const level = isolationIndexOf(rule);
   if (level < 0) return undefined;
   const domainByKey = new Map<string, number>();

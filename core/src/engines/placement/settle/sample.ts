@@ -11,7 +11,7 @@ import { specialUseFilter } from '../filter/simple';
 import { passesFilters } from '../filter/store-filter';
 import { storeStateFilter } from '../filter/store-state';
 import type { ClusterView } from '../model/cluster-view';
-import type { Rule } from '../model/rule';
+import type { PdRule } from '../model/rule';
 import type { Store } from '../model/store';
 import { balanceSample } from './balance-sample';
 import { chooseLeaders } from './choose-leaders';
@@ -25,7 +25,7 @@ import { noStore, Rows } from './rows';
 /** The data to which the same rules apply. */
 export interface SampledClass {
   /** The rules, in PD's order. There is a single rule if placement rules are off. */
-  readonly rules: readonly Rule[];
+  readonly rules: readonly PdRule[];
   /** The size of one copy of this data. */
   readonly copyBytes: number;
   /** The number of Regions in the sample. Each represents an equal part of this data. */

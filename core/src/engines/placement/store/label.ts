@@ -2,9 +2,9 @@
 
 import { rememberedPair } from '../../../base/collections/remembered';
 import { introducingRelease } from '../../../base/facts/versions';
-import type { Location } from '../location';
+import type { LocationValues } from '../location';
 import type { Store, StoreLabel } from '../model/store';
-import type { Profile } from '../profile';
+import type { PdProfile } from '../profile';
 
 export const engineKey = 'engine';
 /** The label that marks a TiFlash Write Node, with the value `write`. */
@@ -23,19 +23,19 @@ export function labelValueIn(labels: readonly StoreLabel[], key: string): string
 
 /** Returns the values of the location labels in a list of labels. The result is cached for each pair of lists. */
 export const locationOfLabels = rememberedPair(
-  (locationLabels: readonly string[], labels: readonly StoreLabel[]): Location =>
+  (locationLabels: readonly string[], labels: readonly StoreLabel[]): LocationValues =>
     locationLabels.map((key) => labelValueIn(labels, key)),
 );
 
 /** Returns a store's values for the location labels. */
-export function locationOf(store: Store, locationLabels: readonly string[]): Location {
+export function locationOf(store: Store, locationLabels: readonly string[]): LocationValues {
   return locationOfLabels(locationLabels, store.labels);
 }
 
-export type Engine = 'tikv' | 'tiflash' | 'tiflash_compute';
+export type StoreEngine = 'tikv' | 'tiflash' | 'tiflash_compute';
 
 /** Returns a store's engine from the case-sensitive key `engine`, or undefined for a value that PD does not know. */
-export function engineOf(store: Store, profile: Profile): Engine | undefined {
+export function engineOf(store: Store, profile: PdProfile): StoreEngine | undefined {
   const value = store.labels.find(({ key }) => key === engineKey)?.value ?? '';
   if (value === '' || value === 'tikv') return 'tikv';
   if (value === 'tiflash') return value;

@@ -1,6 +1,6 @@
 import type { Config } from '../model/config';
 import type { Store } from '../model/store';
-import type { Profile } from '../profile';
+import type { PdProfile } from '../profile';
 import { engineOf } from './label';
 import { isUp } from './state';
 
@@ -19,7 +19,7 @@ export function removalRefusalOf(
   stores: readonly Store[],
   storeId: number,
   config: Config,
-  profile: Profile,
+  profile: PdProfile,
   evictedStoreIds: ReadonlySet<number> = new Set(),
   computeNodes = 0,
 ): RemovalRefusal | undefined {
@@ -38,6 +38,6 @@ export function removalRefusalOf(
 }
 
 /** Returns true if PD refuses to remove a TiFlash node. `remaining` counts the stores of all engines that are not leaving. */
-export function refusesTiflashRemoval(remaining: number, config: Config, profile: Profile): boolean {
+export function refusesTiflashRemoval(remaining: number, config: Config, profile: PdProfile): boolean {
   return profile.removalCountsTiflash && remaining < config.replication.maxReplicas;
 }

@@ -3,7 +3,7 @@
  * name for the stage of a store's life. Source: tikv/pd pkg/core/store.go.
  */
 import { gib } from '../../../base/units/factors';
-import type { NodeState, Store } from '../model/store';
+import type { Store, StoreLifeStage } from '../model/store';
 
 /** A store without a heartbeat for longer than this is disconnected, and PD does not schedule to it. */
 export const disconnectedAfterMs = 20_000;
@@ -30,7 +30,7 @@ export function isUp(store: Store): boolean {
 }
 
 /** Returns the state name that older clients of PD see. */
-export function legacyState(nodeState: NodeState): 'Up' | 'Offline' | 'Tombstone' {
+export function legacyState(nodeState: StoreLifeStage): 'Up' | 'Offline' | 'Tombstone' {
   if (nodeState === 'Removing') return 'Offline';
   return nodeState === 'Removed' ? 'Tombstone' : 'Up';
 }

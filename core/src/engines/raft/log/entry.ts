@@ -16,7 +16,7 @@ export enum EntryType {
 }
 
 /** An immutable log entry. A proposal is an entry whose term and index are still 0. */
-export interface Entry {
+export interface LogEntry {
   readonly term: number;
   readonly index: number;
   readonly type: EntryType;
@@ -28,10 +28,10 @@ export interface Entry {
   readonly change: ConfChange | null;
 }
 
-export const noEntries: readonly Entry[] = [];
+export const noEntries: readonly LogEntry[] = [];
 
 /** Returns a proposal for a command. `bytes` is the size that the encoded command would have. */
-export function normalEntry(data: unknown, bytes: number): Entry {
+export function normalEntry(data: unknown, bytes: number): LogEntry {
   return { term: 0, index: 0, type: EntryType.Normal, data, bytes, change: null };
 }
 
@@ -39,10 +39,10 @@ export function normalEntry(data: unknown, bytes: number): Entry {
  * The entry without a payload. A new leader appends one first. A leader also appends one in place of a membership
  * change that it refuses.
  */
-export const emptyEntry: Entry = normalEntry(null, 0);
+export const emptyEntry: LogEntry = normalEntry(null, 0);
 
 /** Returns a proposal for a membership change. With `v1`, it has the older entry type, which holds a single change. */
-export function confChangeEntry(change: ConfChange, v1 = false): Entry {
+export function confChangeEntry(change: ConfChange, v1 = false): LogEntry {
   const type = v1 ? EntryType.ConfChange : EntryType.ConfChangeV2;
   return { term: 0, index: 0, type, data: null, bytes: changeBytes(change), change };
 }
@@ -62,21 +62,21 @@ function changeBytes(change: ConfChange): number {
  * Returns the encoded size of an entry. The type takes 2 bytes. The term, the index and the payload each take a tag
  * byte plus their value, and the payload also has a length prefix. Source: etcd-io/raft raftpb, Entry.Size.
  */
-export function encodedBytes(entry: Entry): number {
+export function encodedBytes(entry: LogEntry): number {
   const headerBytes = 2 + 1 + varintBytes(entry.term) + 1 + varintBytes(entry.index);
   const hasNoPayload = entry.data === null && entry.change === null;
   return hasNoPayload ? headerBytes : headerBytes + 1 + varintBytes(entry.bytes) + entry.bytes;
 }
 
 /** Returns the total encoded size of entries. */
-export function encodedBytesOf(entries: readonly Entry[]): number {
+export function encodedBytesOf(entries: readonly LogEntry[]): number {
   let bytes = 0;
   for (const entry of entries) bytes += encodedBytes(entry);
   return bytes;
 }
 
 /** Returns the total size of the payloads. It is used for flow control and for the limit on uncommitted entries. */
-export function payloadBytesOf(entries: readonly Entry[]): number {
+export function payloadBytesOf(entries: readonly LogEntry[]): number {
   let bytes = 0;
   for (const entry of entries) bytes += entry.bytes;
   return bytes;
@@ -86,7 +86,12 @@ export function payloadBytesOf(entries: readonly Entry[]): number {
  * Returns how many entries at the array positions `[from, to)` fit in `maxBytes` when encoded. The first always
  * counts as fitting.
  */
-export function countWithin(entries: readonly Entry[], from: number, to: number, maxBytes: number): number {
+export function countWithin(
+  entries: readonly LogEntry[],
+  from: number,
+  to: number,
+  maxBytes: number,
+): number {
   if (maxBytes === Number.POSITIVE_INFINITY || to - from <= 1) return to - from;
   let bytes = 0;
   for (let position = from; position < to; position++) {

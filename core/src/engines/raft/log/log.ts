@@ -1,7 +1,7 @@
 import type { LogSummary } from '../events';
-import type { Settings } from '../settings';
-import { countWithin, type Entry, EntryType, noEntries } from './entry';
-import type { Snapshot } from './snapshot';
+import type { RaftSettings } from '../settings';
+import { countWithin, EntryType, type LogEntry, noEntries } from './entry';
+import type { RaftSnapshot } from './snapshot';
 import { compacted, type Storage, unavailable } from './storage';
 import { Unstable } from './unstable';
 
@@ -31,7 +31,7 @@ export class RaftLog extends Unstable {
 
   constructor(
     id: number,
-    settings: Settings,
+    settings: RaftSettings,
     readonly storage: Storage,
   ) {
     super(id, settings, storage.lastIndex + 1);
@@ -77,7 +77,7 @@ export class RaftLog extends Unstable {
   }
 
   /** Appends entries, which must begin after the committed ones. */
-  append(entries: readonly Entry[]): void {
+  append(entries: readonly LogEntry[]): void {
     this.truncateAndAppend(entries);
   }
 
@@ -86,7 +86,7 @@ export class RaftLog extends Unstable {
    * commit index. Returns the last new index, `noMatch` or `overwritesCommitted`. Source: etcd-io/raft log.go,
    * maybeAppend; Raft paper, §5.3.
    */
-  maybeAppend(index: number, term: number, committed: number, entries: readonly Entry[]): number {
+  maybeAppend(index: number, term: number, committed: number, entries: readonly LogEntry[]): number {
     if (!this.matches(index, term)) return noMatch;
     const conflictIndex = this.findConflict(entries);
     if (conflictIndex !== 0) {
@@ -100,7 +100,7 @@ export class RaftLog extends Unstable {
   }
 
   /** Returns the index of the first entry that is new or conflicts with the log, or 0 if the log has all of them. */
-  findConflict(entries: readonly Entry[]): number {
+  findConflict(entries: readonly LogEntry[]): number {
     const { lastIndex } = this;
     for (const { index, term } of entries) {
       if (index > lastIndex) return index;
@@ -154,7 +154,7 @@ export class RaftLog extends Unstable {
    * Returns the entries in `[from, to)` that fit in `maxBytes` when encoded, but at least one. Returns null if the
    * first is compacted, and throws if the range is beyond the log.
    */
-  slice(from: number, to: number, maxBytes: number): readonly Entry[] | null {
+  slice(from: number, to: number, maxBytes: number): readonly LogEntry[] | null {
     const bounds = this.checkBounds(from, to);
     if (bounds === 'compacted') return null;
     if (bounds === 'out-of-bounds') throw new RangeError(`entries ${from} to ${to} are not in the log`);
@@ -169,13 +169,13 @@ export class RaftLog extends Unstable {
   }
 
   /** Returns the entries from `from` to the end of the log, limited as in `slice`. */
-  entriesFrom(from: number, maxBytes: number): readonly Entry[] | null {
+  entriesFrom(from: number, maxBytes: number): readonly LogEntry[] | null {
     const { lastIndex } = this;
     return from > lastIndex ? noEntries : this.slice(from, lastIndex + 1, maxBytes);
   }
 
   /** Returns the snapshot that is being installed, or else the one in storage. */
-  newestSnapshot(): Snapshot | null {
+  newestSnapshot(): RaftSnapshot | null {
     return this.snapshot ?? this.storage.snapshot();
   }
 
@@ -185,7 +185,7 @@ export class RaftLog extends Unstable {
   }
 
   /** Replaces the whole log with a snapshot. */
-  restore(snapshot: Snapshot): void {
+  restore(snapshot: RaftSnapshot): void {
     const { id } = this;
     const { index, term } = snapshot;
     this.settings.observer?.({ id, kind: 'restoring', log: this.summary(), index, term });
@@ -209,7 +209,7 @@ export class RaftLog extends Unstable {
   }
 
   /** Returns the next entries to apply, within the byte limit. */
-  nextCommitted(maxUnpersisted: number): readonly Entry[] {
+  nextCommitted(maxUnpersisted: number): readonly LogEntry[] {
     if (!this.hasNextCommitted(maxUnpersisted)) return noEntries;
     const limit = this.settings.maxApplyingBytes - this.applyingBytes;
     return this.slice(this.applying + 1, this.maxAppliable(maxUnpersisted) + 1, limit) ?? noEntries;
@@ -259,11 +259,11 @@ export class RaftLog extends Unstable {
 
 /** Returns a copy of the entries in `[from, to)` that fit in `maxBytes`, with a fast path for a single entry. */
 function sliceWithin(
-  entries: readonly Entry[],
+  entries: readonly LogEntry[],
   from: number,
   to: number,
   maxBytes: number,
-): readonly Entry[] {
+): readonly LogEntry[] {
   const count = countWithin(entries, from, to, maxBytes);
   const soleEntry = count === 1 ? entries[from] : undefined;
   return soleEntry === undefined ? entries.slice(from, from + count) : [soleEntry];

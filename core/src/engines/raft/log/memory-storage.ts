@@ -1,6 +1,6 @@
 import { type ConfState, emptyConfiguration } from '../membership/configuration';
-import { countWithin, type Entry, noEntries } from './entry';
-import type { Snapshot } from './snapshot';
+import { countWithin, type LogEntry, noEntries } from './entry';
+import type { RaftSnapshot } from './snapshot';
 import { compacted, type HardState, type Storage, unavailable } from './storage';
 
 /**
@@ -12,8 +12,8 @@ export class MemoryStorage implements Storage {
   private baseIndex = 0;
   private baseTerm = 0;
   /** Null stands for an empty list, to save memory. */
-  private storedEntries: Entry[] | null = null;
-  private latestSnapshot: Snapshot | null = null;
+  private storedEntries: LogEntry[] | null = null;
+  private latestSnapshot: RaftSnapshot | null = null;
   private savedTerm = 0;
   private savedVote = 0;
   private savedCommit = 0;
@@ -50,19 +50,19 @@ export class MemoryStorage implements Storage {
   }
 
   /** Returns the entries in `[from, to)` that fit in `maxBytes`, but at least one. */
-  entries(from: number, to: number, maxBytes: number): readonly Entry[] {
+  entries(from: number, to: number, maxBytes: number): readonly LogEntry[] {
     if (this.storedEntries === null) return noEntries;
     const start = from - this.firstIndex;
     const count = countWithin(this.storedEntries, start, to - this.firstIndex, maxBytes);
     return count === 0 ? noEntries : this.storedEntries.slice(start, start + count);
   }
 
-  snapshot(): Snapshot | null {
+  snapshot(): RaftSnapshot | null {
     return this.latestSnapshot;
   }
 
   /** Appends entries, replacing those at the same and later indexes. Skips entries that are already compacted. */
-  append(entries: readonly Entry[]): void {
+  append(entries: readonly LogEntry[]): void {
     if (entries.length === 0) return;
     if (this.storedEntries === null) this.storedEntries = [];
     const { storedEntries, firstIndex } = this;
@@ -78,7 +78,7 @@ export class MemoryStorage implements Storage {
   /**
    * Replaces the log with a snapshot. If the snapshot is not newer than the stored one, does nothing and returns false.
    */
-  applySnapshot(snapshot: Snapshot): boolean {
+  applySnapshot(snapshot: RaftSnapshot): boolean {
     if (this.latestSnapshot !== null && snapshot.index <= this.latestSnapshot.index) return false;
     this.latestSnapshot = snapshot;
     this.confState = snapshot.confState;
@@ -89,7 +89,7 @@ export class MemoryStorage implements Storage {
   }
 
   /** Stores a snapshot of the state machine, to be sent to followers that have fallen behind. */
-  saveSnapshot(snapshot: Snapshot): void {
+  saveSnapshot(snapshot: RaftSnapshot): void {
     this.latestSnapshot = snapshot;
   }
 

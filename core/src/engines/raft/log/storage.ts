@@ -1,6 +1,6 @@
 import type { ConfState } from '../membership/configuration';
-import type { Entry } from './entry';
-import type { Snapshot } from './snapshot';
+import type { LogEntry } from './entry';
+import type { RaftSnapshot } from './snapshot';
 
 /**
  * The state that must survive a restart. Responses that depend on it wait until it is durable (Ongaro's Raft thesis,
@@ -36,7 +36,7 @@ export interface Storage {
    * Returns the entries in `[from, to)` that fit in `maxBytes` when encoded, but at least one. The range must be in
    * the log.
    */
-  entries(from: number, to: number, maxBytes: number): readonly Entry[];
+  entries(from: number, to: number, maxBytes: number): readonly LogEntry[];
   /** Returns the newest snapshot, or null if none is available now. Raft then asks again later. */
-  snapshot(): Snapshot | null;
+  snapshot(): RaftSnapshot | null;
 }

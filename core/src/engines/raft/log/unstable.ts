@@ -1,10 +1,10 @@
-import type { Settings } from '../settings';
-import { type Entry, noEntries } from './entry';
-import type { Snapshot } from './snapshot';
+import type { RaftSettings } from '../settings';
+import { type LogEntry, noEntries } from './entry';
+import type { RaftSnapshot } from './snapshot';
 
 /** A received snapshot that replaces the log and is not durable yet. */
 export interface ArrivingSnapshot {
-  readonly snapshot: Snapshot;
+  readonly snapshot: RaftSnapshot;
   /** True if the snapshot has been handed out to be written. */
   readonly inProgress: boolean;
 }
@@ -20,24 +20,24 @@ export class Unstable {
    * The unstable entries, or null if there are none. `tail[i]` has the index `offset + i`. This class mutates the
    * array, so it hands out copies to be written.
    */
-  protected tail: Entry[] | null = null;
+  protected tail: LogEntry[] | null = null;
   /** The entries below this index have been handed out to be written. */
   offsetInProgress: number;
 
   constructor(
     readonly id: number,
     /** The settings of the Raft node `id`. The field is mutable because the node can change its election priority. */
-    public settings: Settings,
+    public settings: RaftSettings,
     public offset: number,
   ) {
     this.offsetInProgress = offset;
   }
 
-  get snapshot(): Snapshot | null {
+  get snapshot(): RaftSnapshot | null {
     return this.arriving === null ? null : this.arriving.snapshot;
   }
 
-  get unstableEntries(): readonly Entry[] {
+  get unstableEntries(): readonly LogEntry[] {
     return this.tail ?? noEntries;
   }
 
@@ -70,14 +70,14 @@ export class Unstable {
   }
 
   /** Returns the entries that have not been handed out to be written. */
-  nextUnstableEntries(): readonly Entry[] {
+  nextUnstableEntries(): readonly LogEntry[] {
     return this.hasNextUnstableEntries && this.tail !== null
       ? this.tail.slice(this.offsetInProgress - this.offset)
       : noEntries;
   }
 
   /** The snapshot, if it has not been handed out to be written. */
-  get nextSnapshot(): Snapshot | null {
+  get nextSnapshot(): RaftSnapshot | null {
     return this.arriving === null || this.arriving.inProgress ? null : this.arriving.snapshot;
   }
 
@@ -108,7 +108,7 @@ export class Unstable {
   }
 
   /** Discards the unstable entries and restarts from a snapshot. */
-  protected restartFrom(snapshot: Snapshot): void {
+  protected restartFrom(snapshot: RaftSnapshot): void {
     this.offset = snapshot.index + 1;
     this.offsetInProgress = this.offset;
     this.tail = null;
@@ -116,7 +116,7 @@ export class Unstable {
   }
 
   /** Appends entries, replacing those at the same and later indexes. */
-  truncateAndAppend(entries: readonly Entry[]): void {
+  truncateAndAppend(entries: readonly LogEntry[]): void {
     const from = entries[0]?.index;
     if (from === undefined) return;
     const { id, tail } = this;

@@ -4,7 +4,7 @@ import { appendEntries } from '../append';
 import { emptyEntry } from '../log/entry';
 import { none } from '../message';
 import { Leadership, type RaftNode } from '../node';
-import { Role } from '../role';
+import { RaftRole } from '../role';
 
 /**
  * Makes the node a follower in `term`. `lead` is the leader's id, or `none`. Source: etcd-io/raft raft.go,
@@ -13,7 +13,7 @@ import { Role } from '../role';
 export function becomeFollower(node: RaftNode, term: number, lead: number): void {
   reset(node, term);
   node.lead = lead;
-  enter(node, Role.Follower);
+  enter(node, RaftRole.Follower);
 }
 
 /**
@@ -21,20 +21,20 @@ export function becomeFollower(node: RaftNode, term: number, lead: number): void
  * Raft thesis, §9.6).
  */
 export function becomePreCandidate(node: RaftNode): void {
-  assertRoleIsNot(node, Role.Leader);
+  assertRoleIsNot(node, RaftRole.Leader);
   node.votes = new Map();
   node.lead = none;
-  enter(node, Role.PreCandidate);
+  enter(node, RaftRole.PreCandidate);
 }
 
 export function becomeCandidate(node: RaftNode): void {
-  assertRoleIsNot(node, Role.Leader);
+  assertRoleIsNot(node, RaftRole.Leader);
   reset(node, node.term + 1);
   // Drop any request for a snapshot, because a candidate has no leader to send one.
   if (node.extras.requestedSnapshot !== 0) node.extras = { ...node.extras, requestedSnapshot: 0 };
   node.vote = node.id;
   node.votes = new Map();
-  enter(node, Role.Candidate);
+  enter(node, RaftRole.Candidate);
 }
 
 /**
@@ -42,7 +42,7 @@ export function becomeCandidate(node: RaftNode): void {
  * one of its own term (Raft paper, §5.4.2 and 8).
  */
 export function becomeLeader(node: RaftNode): void {
-  assertRoleIsNot(node, Role.Follower);
+  assertRoleIsNot(node, RaftRole.Follower);
   const { term, log, configuration } = node;
   reset(node, term);
   node.lead = node.id;
@@ -61,9 +61,9 @@ export function becomeLeader(node: RaftNode): void {
   // one. Assuming so is cheaper than scanning the entries.
   leadership.pendingConfIndex = lastIndex;
   node.leadership = leadership;
-  node.role = Role.Leader;
+  node.role = RaftRole.Leader;
   appendEntries(node, leadership, [emptyEntry]);
-  enter(node, Role.Leader);
+  enter(node, RaftRole.Leader);
 }
 
 /** Enters `term`, forgets the leader and the state of the old role, and draws a new election timeout. */
@@ -80,7 +80,7 @@ function reset(node: RaftNode, term: number): void {
   node.leadership = null;
 }
 
-function enter(node: RaftNode, role: Role): void {
+function enter(node: RaftNode, role: RaftRole): void {
   node.role = role;
   node.settings.observer?.({ id: node.id, kind: 'became', role, term: node.term });
 }
@@ -89,7 +89,7 @@ function enter(node: RaftNode, role: Role): void {
  * Throws if the node has a role from which the caller's transition is not allowed. No Raft message can cause such a
  * transition, so it is a bug in the caller.
  */
-function assertRoleIsNot(node: RaftNode, forbiddenRole: Role): void {
+function assertRoleIsNot(node: RaftNode, forbiddenRole: RaftRole): void {
   if (node.role === forbiddenRole)
-    throw new Error(`node ${node.id}: invalid role change from ${Role[forbiddenRole]}`);
+    throw new Error(`node ${node.id}: invalid role change from ${RaftRole[forbiddenRole]}`);
 }

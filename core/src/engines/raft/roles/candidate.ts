@@ -1,9 +1,9 @@
 import { receiveSnapshot } from '../install';
-import { type Message, MessageType, none } from '../message';
+import { MessageType, none, type RaftMessage } from '../message';
 import type { RaftNode } from '../node';
 import { receiveAppend, receiveHeartbeat } from '../receive';
 import { broadcastAppend } from '../replicate';
-import { Role } from '../role';
+import { RaftRole } from '../role';
 import { StepResult } from '../step-result';
 import { becomeFollower, becomeLeader } from './become';
 import { adoptCommitFromVote, campaignNow, countVote } from './election';
@@ -12,10 +12,10 @@ import { adoptCommitFromVote, campaignNow, countVote } from './election';
  * Handles a message on a Raft candidate, or on a pre-candidate, which only asks whether it would win. A candidate
  * counts only votes, and a pre-candidate only pre-votes. Source: etcd-io/raft raft.go, stepCandidate.
  */
-export function stepCandidate(node: RaftNode, message: Message): StepResult {
+export function stepCandidate(node: RaftNode, message: RaftMessage): StepResult {
   const { id, term, role, settings } = node;
   // Only responses of this type count in this role.
-  const responseType = role === Role.PreCandidate ? MessageType.PreVoteResp : MessageType.VoteResp;
+  const responseType = role === RaftRole.PreCandidate ? MessageType.PreVoteResp : MessageType.VoteResp;
   switch (message.type) {
     case MessageType.Prop:
       settings.observer?.({ id, kind: 'proposal-without-leader', term });
@@ -40,7 +40,7 @@ export function stepCandidate(node: RaftNode, message: Message): StepResult {
   }
 }
 
-function handleVoteResponse(node: RaftNode, message: Message): void {
+function handleVoteResponse(node: RaftNode, message: RaftMessage): void {
   const result = countVote(node, message);
   if (result === 'lost') {
     // Keep the node's own term, because a pre-vote response may carry a later term.
@@ -54,7 +54,7 @@ function handleVoteResponse(node: RaftNode, message: Message): void {
 
 /** Starts the real election if the node has won a pre-vote. Otherwise the node becomes the leader. */
 function handleWin(node: RaftNode): void {
-  if (node.role === Role.PreCandidate) {
+  if (node.role === RaftRole.PreCandidate) {
     campaignNow(node, 'vote');
     return;
   }

@@ -1,9 +1,9 @@
 /** Runs the elections of a Raft group. A node is one member of the group. */
 
-import { campaignTransfer, type Message, MessageType, newMessage, none } from '../message';
+import { campaignTransfer, MessageType, newMessage, none, type RaftMessage } from '../message';
 import type { RaftNode } from '../node';
 import { jointVote, type VoteResult } from '../quorum';
-import { Role } from '../role';
+import { RaftRole } from '../role';
 import { send } from '../send';
 import { becomeCandidate, becomeFollower, becomePreCandidate } from './become';
 
@@ -20,7 +20,7 @@ export type Campaign = 'pre-vote' | 'vote' | 'transfer';
 export function startCampaign(node: RaftNode, campaign: Campaign): void {
   const { id, term, log } = node;
   const observer = node.settings.observer;
-  if (node.role === Role.Leader) {
+  if (node.role === RaftRole.Leader) {
     observer?.({ id, kind: 'campaign-by-leader' });
   } else if (!node.promotable) {
     observer?.({ id, kind: 'campaign-unpromotable' });
@@ -79,7 +79,7 @@ function responseTypeOf(requestType: MessageType): MessageType {
  * Grants or refuses a vote (Raft paper, §5.2 and 5.4.1). Learners vote too, because they may not know of their
  * promotion yet.
  */
-export function answerVote(node: RaftNode, message: Message): void {
+export function answerVote(node: RaftNode, message: RaftMessage): void {
   const { id, term, vote, log, settings } = node;
   const { lastIndex, lastTerm } = log;
   const isFreeToVote = vote === none && node.lead === none;
@@ -108,7 +108,7 @@ export function answerVote(node: RaftNode, message: Message): void {
 }
 
 /** Refuses a pre-vote of an older term, so that the candidate learns of the newer one. */
-export function refuseOldPreVote(node: RaftNode, message: Message): void {
+export function refuseOldPreVote(node: RaftNode, message: RaftMessage): void {
   const { id, term, vote, log } = node;
   const { lastIndex, lastTerm } = log;
   node.settings.observer?.({ id, kind: 'vote-refused', lastTerm, lastIndex, vote, term, message });
@@ -122,7 +122,7 @@ export function refuseOldPreVote(node: RaftNode, message: Message): void {
  * Records a vote and returns the result so far. Only a member's first response counts. Source: etcd-io/raft raft.go,
  * poll.
  */
-export function countVote(node: RaftNode, message: Message): VoteResult {
+export function countVote(node: RaftNode, message: RaftMessage): VoteResult {
   const { id, term, configuration, settings } = node;
   const { from, type: answer } = message;
   const granted = !message.reject;
@@ -139,7 +139,7 @@ export function countVote(node: RaftNode, message: Message): VoteResult {
 }
 
 /** Adds the node's commit index and the term of that entry to a message. */
-function attachCommit(node: RaftNode, message: Message): void {
+function attachCommit(node: RaftNode, message: RaftMessage): void {
   message.commit = node.log.committed;
   message.commitTerm = node.log.termOrZero(message.commit);
 }
@@ -149,12 +149,12 @@ function attachCommit(node: RaftNode, message: Message): void {
  * candidate steps down, because it counted votes by the old membership. Source: tikv/raft-rs raft.rs,
  * maybe_commit_by_vote.
  */
-export function adoptCommitFromVote(node: RaftNode, message: Message): void {
+export function adoptCommitFromVote(node: RaftNode, message: RaftMessage): void {
   const { log } = node;
   const previousCommit = log.committed;
-  if (message.commitTerm === 0 || node.role === Role.Leader) return;
+  if (message.commitTerm === 0 || node.role === RaftRole.Leader) return;
   if (!log.maybeCommit(message.commit, message.commitTerm)) return;
-  if (node.role !== Role.Follower && log.hasConfChange(previousCommit, log.committed)) {
+  if (node.role !== RaftRole.Follower && log.hasConfChange(previousCommit, log.committed)) {
     becomeFollower(node, node.term, none);
   }
 }

@@ -1,5 +1,5 @@
 import { receiveSnapshot } from '../install';
-import { type Message, MessageType, none } from '../message';
+import { MessageType, none, type RaftMessage } from '../message';
 import type { RaftNode } from '../node';
 import { receiveAppend, receiveHeartbeat } from '../receive';
 import { outboxOf, send } from '../send';
@@ -10,7 +10,7 @@ import { startCampaign } from './election';
  * Handles a message on a follower in a Raft group. `node.lead` is the id of its leader, or `none`. Source:
  * etcd-io/raft raft.go, stepFollower.
  */
-export function stepFollower(node: RaftNode, message: Message): StepResult {
+export function stepFollower(node: RaftNode, message: RaftMessage): StepResult {
   switch (message.type) {
     case MessageType.App:
       recordLeaderContact(node, message.from);
@@ -56,7 +56,7 @@ function recordLeaderContact(node: RaftNode, leader: number): void {
   node.lead = leader;
 }
 
-function forwardProposal(node: RaftNode, message: Message): StepResult {
+function forwardProposal(node: RaftNode, message: RaftMessage): StepResult {
   const { id, lead, term, settings } = node;
   if (lead === none) {
     settings.observer?.({ id, kind: 'proposal-without-leader', term });
@@ -73,7 +73,7 @@ function forwardProposal(node: RaftNode, message: Message): StepResult {
 /** Forwards a request to the leader. Without a leader, drops it and reports the event `noLeaderEvent`. */
 function forward(
   node: RaftNode,
-  message: Message,
+  message: RaftMessage,
   noLeaderEvent: 'transfer-without-leader' | 'read-without-leader',
 ): void {
   const { id, lead, term } = node;

@@ -1,5 +1,5 @@
 import { handleAppendResponse, handleHeartbeatResponse } from '../acks';
-import { type Message, MessageType, none } from '../message';
+import { MessageType, none, type RaftMessage } from '../message';
 import type { Leadership, RaftNode } from '../node';
 import { leaderPropose } from '../propose';
 import { handleReadOnLeader } from '../read-index';
@@ -11,7 +11,7 @@ import { startLeaderTransfer } from './transfer';
  * Handles a message on the leader of a Raft group. `leadership` is the state that only a leader has, including the
  * replication progress of each member. Source: etcd-io/raft raft.go, stepLeader.
  */
-export function stepLeader(node: RaftNode, leadership: Leadership, message: Message): StepResult {
+export function stepLeader(node: RaftNode, leadership: Leadership, message: RaftMessage): StepResult {
   switch (message.type) {
     case MessageType.Prop:
       return leaderPropose(node, leadership, message.entries);
@@ -26,7 +26,7 @@ export function stepLeader(node: RaftNode, leadership: Leadership, message: Mess
 }
 
 /** Handles the messages that are valid only from a member of the group. */
-function stepFromMember(node: RaftNode, leadership: Leadership, message: Message): StepResult {
+function stepFromMember(node: RaftNode, leadership: Leadership, message: RaftMessage): StepResult {
   const progress = leadership.get(message.from);
   if (progress === undefined) {
     node.settings.observer?.({ id: node.id, kind: 'stranger', message });

@@ -1,8 +1,8 @@
-import { type Message, MessageType, newMessage, none } from '../message';
+import { MessageType, newMessage, none, type RaftMessage } from '../message';
 import type { Leadership, RaftNode } from '../node';
 import { sendAppend } from '../replicate';
 import { send } from '../send';
-import type { Progress } from '../tracker/progress';
+import type { MemberProgress } from '../tracker/progress';
 
 /**
  * Starts to hand the leadership of a Raft group to another member, the transferee. Brings the transferee's log up to
@@ -11,8 +11,8 @@ import type { Progress } from '../tracker/progress';
 export function startLeaderTransfer(
   node: RaftNode,
   leadership: Leadership,
-  progress: Progress,
-  { from: transferee }: Message,
+  progress: MemberProgress,
+  { from: transferee }: RaftMessage,
 ): void {
   const { id, term, log, settings } = node;
   if (progress.isLearner) {
@@ -46,7 +46,7 @@ export function startLeaderTransfer(
 }
 
 /** Tells the transferee to campaign once it has acknowledged all entries. */
-export function continueTransfer(node: RaftNode, leadership: Leadership, progress: Progress): void {
+export function continueTransfer(node: RaftNode, leadership: Leadership, progress: MemberProgress): void {
   const { id, term, log, settings } = node;
   const { transferee } = leadership;
   if (progress.id !== transferee || progress.match !== log.lastIndex) return;

@@ -1,7 +1,7 @@
 /** Models the lease of a leader in TiKV: the time in which no other leader can exist, so it may serve reads on its own. */
 
 import type { RaftNode } from '../node';
-import { Role } from '../role';
+import { RaftRole } from '../role';
 
 /** An uncommitted entry. */
 interface Proposal {
@@ -32,7 +32,7 @@ export class LeaseKeeper {
 
   /** Updates the lease after the node has handled a message or a tick. Returns true if the node has just been elected. */
   update(node: RaftNode, now: number): boolean {
-    const isLeader = node.role === Role.Leader;
+    const isLeader = node.role === RaftRole.Leader;
     const isNewlyElected = isLeader && !this.wasLeader;
     this.wasLeader = isLeader;
     if (!isLeader) this.lease.expire();
@@ -55,7 +55,7 @@ export class LeaseKeeper {
    * transfer has started.
    */
   recordConfirmedRead({ role, term }: RaftNode, requestTerm: number, requestedAt: number): void {
-    if (role === Role.Leader && term === requestTerm && this.lease.state(requestedAt) !== 'suspect')
+    if (role === RaftRole.Leader && term === requestTerm && this.lease.state(requestedAt) !== 'suspect')
       this.lease.renew(requestedAt);
   }
 

@@ -1,7 +1,7 @@
 import { reportUnreachable, sendHeartbeats } from '../commands';
-import { type Message, MessageType, none } from '../message';
+import { MessageType, none, type RaftMessage } from '../message';
 import type { RaftNode } from '../node';
-import { Role } from '../role';
+import { RaftRole } from '../role';
 import { step } from '../step';
 import { StepResult } from '../step-result';
 import { tick } from '../tick';
@@ -70,7 +70,7 @@ export class TikvPeer {
   }
 
   get isLeader(): boolean {
-    return this.node.role === Role.Leader;
+    return this.node.role === RaftRole.Leader;
   }
 
   /**
@@ -125,7 +125,7 @@ export class TikvPeer {
   }
 
   /** Handles an incoming Raft message. */
-  receive(message: Message, nowMs: number): StepResult {
+  receive(message: RaftMessage, nowMs: number): StepResult {
     const { node, settings } = this;
     const { type, from } = message;
     const isAboutElection =
@@ -254,7 +254,7 @@ export class TikvPeer {
  * `allow-unsafe-vote-after-start` off. The TiKV version that added this behaviour is not known.
  */
 export function refusesVoteAfterStart(
-  { type }: Message,
+  { type }: RaftMessage,
   sinceStart: number,
   electionTimeout: number,
 ): boolean {

@@ -1,7 +1,7 @@
 import { defaultRegionBytes } from '../../../base/facts/region-size';
 import { atLeast } from '../../../base/facts/versions';
 import { mib } from '../../../base/units/factors';
-import { type Settings, tikvSettings } from '../settings';
+import { type RaftSettings, tikvSettings } from '../settings';
 
 /** TiKV's settings for Raft groups, most of them below `raftstore`. Times are in ms, sizes in bytes, and a tick lasts `baseTickMs`. */
 export interface RaftstoreSettings {
@@ -149,7 +149,7 @@ export function peerDownMs({ hibernateRegions, maxPeerDownMs, staleCheckMs }: Ra
 export function raftEngineSettings(
   raftstore: RaftstoreSettings,
   random: (bound: number) => number,
-): Settings {
+): RaftSettings {
   const [minElectionTicks, maxElectionTicks] = electionRange(raftstore);
   return {
     ...tikvSettings,

@@ -19,13 +19,13 @@ export interface WindowLimits {
   readonly maxInflightBytes: number;
 }
 
-/** The bits of `Progress.flags`. Three booleans share one number to save memory, since every leader tracks every member. */
+/** The bits of `MemberProgress.flags`. Three booleans share one number to save memory, since every leader tracks every member. */
 const learnerBit = 1;
 const activeBit = 2;
 const pausedBit = 4;
 
 /** A leader's view of one member, which may be the leader itself. Source: etcd-io/raft tracker/progress.go. */
-export class Progress {
+export class MemberProgress {
   /** The last index up to which the logs are known to agree. It is always less than `next`. */
   match = 0;
   /** The index of the next entry to send. Entries between `match` and `next` are in flight. */

@@ -1,19 +1,19 @@
 import { majority } from '../../../base/facts/majority';
 import type { Configuration } from '../membership/configuration';
-import { Progress } from './progress';
+import { MemberProgress } from './progress';
 
-const noProgress: readonly Progress[] = [];
+const noProgress: readonly MemberProgress[] = [];
 
 /** A Raft leader's record of how far it has replicated its log to each member of its group. */
 export class Tracker {
   /** The progress of all members, in ascending order of id. */
-  progress: readonly Progress[] = noProgress;
+  progress: readonly MemberProgress[] = noProgress;
   /** The progress of the voters. During a joint membership change, these are the new voters. */
-  incoming: readonly Progress[] = noProgress;
+  incoming: readonly MemberProgress[] = noProgress;
   /** The progress of the old voters during a joint membership change, when a quorum needs a majority of both lists. */
-  outgoing: readonly Progress[] = noProgress;
+  outgoing: readonly MemberProgress[] = noProgress;
 
-  get(id: number): Progress | undefined {
+  get(id: number): MemberProgress | undefined {
     for (const progress of this.progress) if (progress.id === id) return progress;
     return undefined;
   }
@@ -27,7 +27,7 @@ export class Tracker {
     this.progress = configuration.members.map((id) => {
       const isLearner = configuration.learners.includes(id);
       const existing = addedIds.has(id) ? undefined : this.get(id);
-      const progress = existing ?? new Progress(id, next, isLearner);
+      const progress = existing ?? new MemberProgress(id, next, isLearner);
       progress.isLearner = isLearner;
       if (existing === undefined) progress.recentActive = true;
       return progress;
@@ -42,12 +42,12 @@ export class Tracker {
     return hasActiveMajority(this.incoming) && hasActiveMajority(this.outgoing);
   }
 
-  private pick(ids: readonly number[]): readonly Progress[] {
+  private pick(ids: readonly number[]): readonly MemberProgress[] {
     return ids.length === 0 ? noProgress : this.progress.filter(({ id }) => ids.includes(id));
   }
 }
 
-function hasActiveMajority(voters: readonly Progress[]): boolean {
+function hasActiveMajority(voters: readonly MemberProgress[]): boolean {
   if (voters.length === 0) return true;
   let activeCount = 0;
   for (const { recentActive } of voters) if (recentActive) activeCount++;

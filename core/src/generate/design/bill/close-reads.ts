@@ -7,8 +7,8 @@ import { costIn } from '../../../answers/size/prices/bill';
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Steps } from '../../../base/steps';
 import { asksForClosest } from '../../../model/network/replica-reads';
-import { costMessage, type FoundDesign, type Search } from '../attempt';
-import type { Role } from '../catalogue';
+import { costMessage, type DesignSearch, type FoundDesign } from '../attempt';
+import type { DesignRole } from '../catalogue';
 import { type Wish, withPlanChanges } from '../wish';
 
 const messages = {
@@ -35,7 +35,7 @@ export function usesCloseReads({ plan }: Wish): boolean {
 export function roundedUpForCloseReads(
   wish: Wish,
   zoneCount: number,
-  role: Role,
+  role: DesignRole,
   machineCount: number,
 ): number {
   const needsEqualZones = role === 'tidb' && usesCloseReads(wish) && wish.plan.workload.zone === undefined;
@@ -54,7 +54,11 @@ export function withCloseReads(wish: Wish): Wish | undefined {
 }
 
 /** Searches again with close reads, and offers them if the cheapest design becomes clearly cheaper. */
-export function* closeReadsOffer(wish: Wish, withLeaderReads: FoundDesign, search: Search): Steps<Message[]> {
+export function* closeReadsOffer(
+  wish: Wish,
+  withLeaderReads: FoundDesign,
+  search: DesignSearch,
+): Steps<Message[]> {
   const { design } = withLeaderReads;
   // Close reads save only traffic, so the search is skipped unless traffic is a large enough part of the bill.
   const closeReadsWish =

@@ -5,7 +5,7 @@
 
 import type { Steps } from '../../../base/steps';
 import { lowSpaceShare } from '../../../model/disks/account/limits';
-import type { Design, Purchase } from '../../../model/results/design-result';
+import type { Design, DesignPurchase } from '../../../model/results/design-result';
 import { diskWorkOf } from '../../../model/sizing/demand';
 import { acceptOrRefuse } from '../accept';
 import type { FoundDesign } from '../attempt';
@@ -29,7 +29,7 @@ const minUncertainty = 1.1;
 export function* firstLoadOf(
   wish: Wish,
   { candidate, described, design }: FoundDesign,
-  [firstPurchase]: readonly Purchase[],
+  [firstPurchase]: readonly DesignPurchase[],
 ): Steps<Pick<Design, 'firstLoad'>> {
   const { disks } = disksOf(described);
   const work = diskWorkOf(described.demand, 'tikv');

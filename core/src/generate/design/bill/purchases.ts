@@ -10,12 +10,12 @@ import { sum } from '../../../base/collections/sum';
 import type { Steps } from '../../../base/steps';
 import { hasGrowth } from '../../../model/capacity/limit/deciding';
 import type { Description } from '../../../model/description/describe';
-import { type Purchase, recommendedShare } from '../../../model/results/design-result';
+import { type DesignPurchase, recommendedShare } from '../../../model/results/design-result';
 import type { Component } from '../../../model/results/size-result';
 import { acceptOrRefuse } from '../accept';
 import { minMachineCount } from '../arrangements';
-import type { FoundDesign, Search } from '../attempt';
-import { type Candidate, type Choice, nodeGroupsOf } from '../candidate';
+import type { DesignSearch, FoundDesign } from '../attempt';
+import { type DesignCandidate, type MachineChoice, nodeGroupsOf } from '../candidate';
 import { candidateFiles } from '../files';
 import { FutureLoads } from '../recommend/future-loads';
 import { nodesPerMachineOf } from '../sharing';
@@ -43,7 +43,7 @@ interface PurchaseStep extends InterimCluster {
  * Returns the purchases in order of time; without growth there is only one. If a quarter's smaller cluster fails the
  * design checks, the next larger cluster is bought earlier instead.
  */
-export function* purchasesOf(wish: Wish, found: FoundDesign, search: Search): Steps<Purchase[]> {
+export function* purchasesOf(wish: Wish, found: FoundDesign, search: DesignSearch): Steps<DesignPurchase[]> {
   const { horizon } = wish.options;
 
   // Machines that the roles share are the fewest that will do, and cannot be bought role by role.
@@ -87,7 +87,7 @@ function* smallerStep(
   trial: Wish,
   found: FoundDesign,
   next: InterimCluster,
-  search: Search,
+  search: DesignSearch,
 ): Steps<InterimCluster | undefined> {
   const isSmaller = (step: Pick<InterimCluster, 'counts'>) => {
     const surpluses = next.counts.map(({ component, count }) => count - countIn(step, component));
@@ -114,13 +114,13 @@ function* smallerStep(
 export function fewerMachines(
   trial: Wish,
   described: Description,
-  candidate: Candidate,
+  candidate: DesignCandidate,
   next: Pick<InterimCluster, 'counts'>,
-): Candidate {
+): DesignCandidate {
   const counters = countersOf(described, trial.reserve?.(described.demand) ?? described.demand);
   const outlook = { month: trial.options.horizon, end: 'mid' } as const;
   const domainCount = candidate.domains.length;
-  const reducedChoice = (role: 'tikv' | 'tidb' | 'tiflash', choice: Choice): Choice => {
+  const reducedChoice = (role: 'tikv' | 'tidb' | 'tiflash', choice: MachineChoice): MachineChoice => {
     const nodes = counters.find(({ component }) => component === role)?.count(outlook);
     if (nodes === undefined) return choice;
     const nodesPerMachine = nodesPerMachineOf(trial, role, choice.machine);
@@ -145,7 +145,7 @@ function purchaseOf(
   { design }: FoundDesign,
   step: PurchaseStep,
   previous: PurchaseStep | undefined,
-): Purchase {
+): DesignPurchase {
   const { untilMonth, described } = step;
   const costs = design.nodes.map(
     (group) => (group.costPerMonth * countIn(step, group.component)) / (group.count || 1),

@@ -5,7 +5,7 @@ import { podShareOf } from '../../../base/facts/pod-share';
 import type { CatalogueMachine } from '../../../input/formats/plan/plan';
 import { monitoringNeeds } from '../../../model/budgets/monitoring';
 import { storeComponents } from '../../../model/results/budget';
-import { type Candidate, nodeGroupsOf } from '../candidate';
+import { type DesignCandidate, nodeGroupsOf } from '../candidate';
 import { costOf, mayRun } from '../catalogue';
 import { machinesOfWantedGrade } from '../recommend/grades';
 import { isForTests, type Wish } from '../wish';
@@ -19,9 +19,9 @@ import { isForTests, type Wish } from '../wish';
  */
 export function withMonitoring(
   wish: Wish,
-  candidate: Candidate,
+  candidate: DesignCandidate,
   banned: readonly CatalogueMachine[],
-): Candidate | undefined {
+): DesignCandidate | undefined {
   const monitoringMachines = wish.machines.filter(
     (machine) => mayRun(machine, 'monitoring') && machine.available !== 0,
   );

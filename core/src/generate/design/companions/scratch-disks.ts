@@ -3,7 +3,7 @@
 import { leastDiskOf } from '../../../model/budgets/disk/space';
 import type { Description } from '../../../model/description/describe';
 import { instancesOf } from '../../../model/sizing/components';
-import { mayRun, type Role } from '../catalogue';
+import { type DesignRole, mayRun } from '../catalogue';
 import type { Wish } from '../wish';
 
 /**
@@ -13,7 +13,12 @@ import type { Wish } from '../wish';
  * - Each TiDB needs the whole space, so more nodes do not help. A disk that is too small gives Infinity, which rules it
  *   out, but only if another machine on offer has a large enough disk.
  */
-export function countForDisks(wish: Wish, described: Description, role: Role, diskBytes: number): number {
+export function countForDisks(
+  wish: Wish,
+  described: Description,
+  role: DesignRole,
+  diskBytes: number,
+): number {
   if ((role !== 'tidb' && role !== 'ticdc') || diskBytes === 0) return 0;
   const neededBytesPerNode = leastDiskOf(described, role, wish.options.horizon);
   if (role === 'ticdc')

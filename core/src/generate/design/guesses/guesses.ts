@@ -16,7 +16,7 @@ import { placedFleetOf } from '../../../model/capacity/assumed-domains';
 import { judgedUsages } from '../../../model/capacity/judge';
 import type { Description } from '../../../model/description/describe';
 import { isNewCluster } from '../../../model/description/new-cluster';
-import type { Design, Guess } from '../../../model/results/design-result';
+import type { Design, DesignGuess } from '../../../model/results/design-result';
 import { billedMonthInputs } from '../../../model/sizing/billed-month';
 import { componentNames } from '../../../model/sizing/components';
 import type { Demand } from '../../../model/sizing/demand';
@@ -39,7 +39,7 @@ const messages = {
 
 /** A guess with its effect. `names` are the formulas or inputs that a measurement would make certain. */
 export interface WeighedGuess extends Pick<OpenGuess, 'names'> {
-  readonly guess: Guess;
+  readonly guess: DesignGuess;
   /** Returns the sentence of the guess with what a measurement saves, which is a printed share of the bill. */
   readonly sentenceWithSaving: (share: Printed) => string;
   /**

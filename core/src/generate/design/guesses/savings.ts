@@ -9,11 +9,11 @@ import { cents } from '../../../answers/size/prices/bill';
 import type { Steps } from '../../../base/steps';
 import { printShare } from '../../../base/units/print';
 import { defaultSampling } from '../../../engines/formula/sampling';
-import { type Guess, recommendedShare } from '../../../model/results/design-result';
+import { type DesignGuess, recommendedShare } from '../../../model/results/design-result';
 import { demandOf } from '../../../model/sizing/demand';
 import type { FoundDesign } from '../attempt';
 import { machineCost } from '../candidate';
-import { Proposer } from '../proposer';
+import { DesignProposer } from '../proposer';
 import { FutureLoads } from '../recommend/future-loads';
 import { wantedGrade } from '../recommend/grades';
 import { withOdds } from '../recommend/recommend';
@@ -38,7 +38,7 @@ export function* withSavings(
   cheapest: FoundDesign,
   recommended: FoundDesign,
   weighed: readonly WeighedGuess[],
-): Steps<Guess[]> {
+): Steps<DesignGuess[]> {
   const guesses = weighed.map(({ guess }) => guess);
   const { costPerMonth } = recommended.design;
   const minSaving = minSavingShare * costPerMonth;
@@ -84,7 +84,7 @@ function* savingOf(
   // Keep the candidate's arrangement, and choose its machines again.
   const { nodes: _, ...arrangement } = candidate;
   // `cheapest(0)` searches with the full limit on CPU use. Only a latency target would need a lower limit.
-  const candidateIfMeasured = yield* new Proposer(
+  const candidateIfMeasured = yield* new DesignProposer(
     withOdds({ ...wish, grade: wantedGrade(wish) }, odds),
     arrangement,
   ).cheapest(0);

@@ -10,7 +10,7 @@ import type { CatalogueMachine } from '../../../input/formats/plan/plan';
 import { componentNames, roleOf } from '../../../model/sizing/components';
 import type { Arrangement } from '../arrangements';
 import type { FoundDesign } from '../attempt';
-import type { Hardware, Role } from '../catalogue';
+import type { CatalogueHardware, DesignRole } from '../catalogue';
 import { nodesPerMachineOf } from '../sharing';
 import { catalogueListOf, type Grade, grades, isForTests, type Wish } from '../wish';
 
@@ -27,7 +27,7 @@ const messages = {
   ),
 };
 
-type Shape = Pick<Hardware, 'cpuCores' | 'memoryBytes'>;
+type Shape = Pick<CatalogueHardware, 'cpuCores' | 'memoryBytes'>;
 
 /** The reason why a machine is not fit for production, and the grade that it reaches. */
 interface GradeProblem {
@@ -36,7 +36,7 @@ interface GradeProblem {
 }
 
 /** Returns a problem if the machine has fewer cores or less memory than production needs. */
-function sizeProblem(role: Role, machine: Shape, isOnS3: boolean): GradeProblem | undefined {
+function sizeProblem(role: DesignRole, machine: Shape, isOnS3: boolean): GradeProblem | undefined {
   const isAtLeast = (shape: Shape) =>
     machine.cpuCores >= shape.cpuCores && machine.memoryBytes >= shape.memoryBytes;
   const productionMinimum = advisedShapeOf(role, isOnS3);
@@ -55,7 +55,7 @@ function sizeProblem(role: Role, machine: Shape, isOnS3: boolean): GradeProblem 
 function gradeProblemOf(
   wish: Wish,
   { tiflash }: Arrangement,
-  role: Role,
+  role: DesignRole,
   machine: CatalogueMachine,
 ): GradeProblem | undefined {
   const tooSmall = sizeProblem(role, machine, Boolean(tiflash?.computeNodes));
@@ -75,7 +75,7 @@ function gradeProblemOf(
 export function machinesOfWantedGrade(
   wish: Wish,
   arrangement: Arrangement,
-  role: Role,
+  role: DesignRole,
   machines: readonly CatalogueMachine[],
 ): readonly CatalogueMachine[] {
   if (wish.grade === undefined) return machines;

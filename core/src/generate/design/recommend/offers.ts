@@ -1,6 +1,6 @@
 /**
  * Chooses the cheapest machines that have enough capacity in all but a given number of futures.
- * - A `Choice` is a machine and a count for one role. It *misses* a future if it lacks capacity in that future.
+ * - A `MachineChoice` is a machine and a count for one role. It *misses* a future if it lacks capacity in that future.
  * - An `Offer` is a choice with the futures that it misses.
  * - A future is represented as a `Reserve`, a function that changes the demand. `FutureLoads` holds all futures.
  */
@@ -8,25 +8,25 @@
 import { sum } from '../../../base/collections/sum';
 import { mapInSteps, type Steps } from '../../../base/steps';
 import type { CatalogueMachine } from '../../../input/formats/plan/plan';
-import type { Choice } from '../candidate';
+import type { MachineChoice } from '../candidate';
 import { costOf } from '../catalogue';
 import type { MachineSearch } from '../machine-search';
 import type { FutureLoads, Odds, Reserve } from './future-loads';
 
-interface Offer extends Choice {
+interface Offer extends MachineChoice {
   readonly cost: number;
   readonly missed: ReadonlySet<Reserve>;
 }
 
 /** A choice whose missed futures have yet to be computed. */
-interface PendingChoice extends Choice {
+interface PendingChoice extends MachineChoice {
   /** The demand that the count was computed for. */
   readonly reserve: Reserve;
   /** The futures that remain to be checked. All others are known to be covered. */
   readonly futuresToCheck: readonly Reserve[];
 }
 
-const priceOf = ({ machine, count }: Choice) => count * costOf(machine);
+const priceOf = ({ machine, count }: MachineChoice) => count * costOf(machine);
 
 /** The offers for one role, cheapest first. Each offer is computed on demand. */
 class Offers {
@@ -114,7 +114,7 @@ export function* lastingChoices(
   roles: readonly RoleSearch[],
   { futureLoads, misses }: Odds,
   tradesTidb = false,
-): Steps<Choice[] | undefined> {
+): Steps<MachineChoice[] | undefined> {
   const offersOf = ([search, banned]: RoleSearch, maxMisses = misses) =>
     new Offers(search, banned, futureLoads, maxMisses);
   const tidb = tradesTidb ? undefined : roles.find(([{ role }]) => role === 'tidb');
@@ -148,11 +148,11 @@ function* cheapestTogether(
   roles: readonly Offers[],
   maxMisses: number,
   alreadyMissed: readonly Reserve[],
-): Steps<Choice[] | undefined> {
+): Steps<MachineChoice[] | undefined> {
   if (new Set(alreadyMissed).size > maxMisses) return undefined;
   const cheapestOffers = yield* mapInSteps(roles, (offers) => offers.at(0));
   if (cheapestOffers.includes(undefined)) return undefined;
-  let best: { readonly chosen?: Choice[]; readonly cost: number } = { cost: Number.POSITIVE_INFINITY };
+  let best: { readonly chosen?: MachineChoice[]; readonly cost: number } = { cost: Number.POSITIVE_INFINITY };
   // Tries each offer of the next role after the offers in `chosen`, and records the cheapest complete combination in
   // `best`.
   function* extend(chosen: Offer[], missed: ReadonlySet<Reserve>): Steps<void> {

@@ -10,7 +10,7 @@ import { queryRoles } from '../../../base/facts/query-costs';
 import type { Steps } from '../../../base/steps';
 import { recommendedShare } from '../../../model/results/design-result';
 import { isCpuGuessed } from '../../../model/sizing/measured/query-class';
-import type { Attempt, FoundDesign, Search } from '../attempt';
+import type { DesignAttempt, DesignSearch, FoundDesign } from '../attempt';
 import { grades, likelihoodOf, type Wish } from '../wish';
 import { FutureLoads, type Odds } from './future-loads';
 import { gradeProblemsOf, unacceptedGradeProblems, wantedGrade } from './grades';
@@ -35,8 +35,8 @@ export function* lastingDesign(
   wish: Wish,
   cheapest: FoundDesign,
   share: number,
-  search: Search,
-): Steps<Attempt> {
+  search: DesignSearch,
+): Steps<DesignAttempt> {
   const { from } = wish.options;
   const futureLoads = futureLoadsOf(wish, cheapest);
   const odds = { futureLoads, misses: allowedMisses(share) };
@@ -46,7 +46,7 @@ export function* lastingDesign(
 }
 
 /** Searches for a design that is too small in at most `odds.misses` futures. */
-function* searchWithinOdds(wish: Wish, odds: Odds, search: Search): Steps<Attempt> {
+function* searchWithinOdds(wish: Wish, odds: Odds, search: DesignSearch): Steps<DesignAttempt> {
   // Check each result, and repeat the search with fewer allowed misses until the result is good enough. A design may
   // miss more futures than the search aimed at, for two reasons: `--from` sizes each resource separately, and
   // different hardware changes the futures slightly.
@@ -73,7 +73,7 @@ export function isSound(wish: Wish, found: FoundDesign): boolean {
 }
 
 /** Returns the sound design to order, or the reasons why there is none. */
-export function* soundDesign(wish: Wish, cheapest: FoundDesign, search: Search): Steps<Attempt> {
+export function* soundDesign(wish: Wish, cheapest: FoundDesign, search: DesignSearch): Steps<DesignAttempt> {
   const { horizon, from } = wish.options;
   const cheapestIfSound = isSound(wish, cheapest) ? { found: cheapest, rejected: [] } : undefined;
   const tidbMisses = countMissedFutures(cheapest.described, horizon, 'tidb', wish.costs);
@@ -100,7 +100,7 @@ export function* soundDesign(wish: Wish, cheapest: FoundDesign, search: Search):
 export function* cpuMarginDesign(
   wish: Wish,
   recommended: FoundDesign,
-  search: Search,
+  search: DesignSearch,
 ): Steps<FoundDesign | undefined> {
   const { subject } = recommended.described.demand;
   const isGuessed = queryRoles.some((role) => isCpuGuessed(subject, role));
@@ -121,7 +121,7 @@ export function withCpuMargin(wish: Wish): Wish {
  * 2. less spare capacity;
  * 3. machines that are too small even for tests.
  */
-export function* nearestDesign(wish: Wish, cheapest: FoundDesign, search: Search): Steps<FoundDesign> {
+export function* nearestDesign(wish: Wish, cheapest: FoundDesign, search: DesignSearch): Steps<FoundDesign> {
   const gradeProblems = gradeProblemsOf(wish, cheapest);
   const cheapestLikelihood = likelihoodOf(wish, cheapest.described);
   const isTooSmallForTests = gradeProblems.some(({ grade }) => grade === 'any');

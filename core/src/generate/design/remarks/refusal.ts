@@ -7,7 +7,7 @@ import type { CatalogueMachine } from '../../../input/formats/plan/plan';
 import { componentNames } from '../../../model/sizing/components';
 import { asSentence } from '../../../present/screen';
 import type { Rejection } from '../attempt';
-import type { Role } from '../catalogue';
+import type { DesignRole } from '../catalogue';
 import type { Wish } from '../wish';
 
 const messages = {
@@ -35,7 +35,11 @@ export function tooSmallType(machine: CatalogueMachine, reason: Message): Messag
 }
 
 /** Returns the sentence on a machine type of which fewer than `count` are available. */
-export function tooRareType({ name, available = 0 }: CatalogueMachine, role: Role, count: number): Message {
+export function tooRareType(
+  { name, available = 0 }: CatalogueMachine,
+  role: DesignRole,
+  count: number,
+): Message {
   return message(messages.rare, { role: componentNames[role], machine: name, count, available });
 }
 

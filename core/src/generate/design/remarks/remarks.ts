@@ -13,7 +13,7 @@ import {
   remarksFrom,
 } from '../../../model/results/statements/remark';
 import { scaledSizeNotes } from '../../../model/sizing/data-unit';
-import type { FoundDesign, NoteKind, Rejection } from '../attempt';
+import type { DesignNoteKind, FoundDesign, Rejection } from '../attempt';
 import { trafficNotes } from '../bill/assumptions';
 import { closeReadsNotes, usesCloseReads } from '../bill/close-reads';
 import { relativeCostsNote } from '../catalogue';
@@ -48,7 +48,7 @@ export interface Options {
 }
 
 /** The place of each kind of note that a search makes. */
-const notePlaces: Readonly<Record<NoteKind, readonly [Part, Rank]>> = {
+const notePlaces: Readonly<Record<DesignNoteKind, readonly [Part, Rank]>> = {
   'shared-machines': ['also', 'main'],
   'scaled-load': ['assumed', 'main'],
   'measured-disks': ['assumed', 'main'],

@@ -7,7 +7,7 @@ import type { PlannedLink } from '../../../input/formats/plan/network';
 import type { Plan } from '../../../input/formats/plan/plan';
 import type { Description } from '../../../model/description/describe';
 import { byName } from '../../../model/network/sites';
-import type { Layout } from '../../new/layout';
+import type { StarterLayout } from '../../new/layout';
 
 const messages = {
   leftOut: tr(
@@ -19,7 +19,10 @@ const messages = {
 };
 
 /** Returns the change to the plan that keeps only the links between the sites of a layout. `check` warns of others. */
-export function linksWithin(plan: Plan, { machines, hasZones }: Layout): Record<string, string | undefined> {
+export function linksWithin(
+  plan: Plan,
+  { machines, hasZones }: StarterLayout,
+): Record<string, string | undefined> {
   const { links } = plan.network;
   if (links.length === 0) return {};
   const names = [...new Set(hasZones ? machines.flatMap(({ zone, region }) => [zone, region]) : [])];

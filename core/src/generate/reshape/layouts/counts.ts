@@ -17,7 +17,7 @@ export interface SettledSite extends LayoutSite {
 }
 
 /** Today's nodes, by where they are. */
-export interface Census {
+export interface SiteCensus {
   readonly sites: readonly SettledSite[];
   /** The nodes in places that the layout gives up. */
   readonly outside: readonly Node[];
@@ -32,7 +32,7 @@ export function machinesWith(nodes: readonly Node[], role: CountedRole): [Node, 
 
 /** Returns the machines of a role that each site should have. A copy keeps as many machines as it has today. */
 export function wantedCounts(
-  { sites, outside, unplaced }: Census,
+  { sites, outside, unplaced }: SiteCensus,
   role: CountedRole,
   oldCopies: number,
   copies: number,
@@ -66,7 +66,7 @@ export function wantedCounts(
 
 /** Returns the new machines of a role that each site needs. A machine of unknown place fills one vacancy. */
 export function vacancies(
-  { sites, unplaced }: Census,
+  { sites, unplaced }: SiteCensus,
   role: CountedRole,
   wanted: readonly number[],
 ): number[] {

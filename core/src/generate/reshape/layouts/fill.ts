@@ -6,13 +6,13 @@ import { domainOf, type Node } from '../../../model/description/nodes';
 import type { Proposal } from '../../../workspace/proposal/proposal';
 import { isIn, locationOf, machinesOf, placeLevelsOf } from '../locations';
 import { adding, copiesOf, removing, times } from '../machines';
-import { descriptionOf, inTurn, type Step } from '../steps';
+import { descriptionOf, type EditStep, inTurn } from '../steps';
 import {
-  type Census,
   type CountedRole,
   countedRoles,
   machinesWith,
   type SettledSite,
+  type SiteCensus,
   vacancies,
   wantedCounts,
 } from './counts';
@@ -27,7 +27,7 @@ interface Copy {
 const isCounted = ({ role }: Node) => countedRoles.some((one) => one === role);
 
 /** Returns the step that gives each site its TiKV, PD and TiDB, and empties all other known places. */
-export function fillingSites(sites: readonly LayoutSite[], oldCopies: number, copies: number): Step {
+export function fillingSites(sites: readonly LayoutSite[], oldCopies: number, copies: number): EditStep {
   return (proposal) => {
     const described = descriptionOf(proposal);
     const census = censusOf(described, sites);
@@ -57,7 +57,7 @@ export function fillingSites(sites: readonly LayoutSite[], oldCopies: number, co
 }
 
 /** Sorts the nodes into the sites. The labels of one process locate its whole machine. */
-function censusOf({ nodes }: Description, sites: readonly LayoutSite[]): Census {
+function censusOf({ nodes }: Description, sites: readonly LayoutSite[]): SiteCensus {
   const levels = [...new Set(sites.flatMap(({ place }) => Object.keys(place)))];
   const groups = groupBy(machinesOf(nodes), (machine) => {
     const known: Record<string, string> = {};
@@ -114,7 +114,7 @@ function withOnePd(nodes: readonly Node[]): Node[] {
 /** Returns the machines that fill a site's vacancies. Each takes as many of the roles as share a machine today. */
 function newMachinesIn(
   proposal: Proposal,
-  { unplaced }: Census,
+  { unplaced }: SiteCensus,
   site: SettledSite,
   vacant: ReadonlyMap<string, number>,
 ): Copy[] {
@@ -149,7 +149,7 @@ function newMachinesIn(
  * Adds the successors of TiFlash, monitoring and the like from the places that are given up. Each goes to the near site
  * with the fewest of its kind. If it shares its machine today, it shares a new one with the same roles.
  */
-function withOtherRoles({ sites, outside }: Census, counted: readonly Copy[]): Copy[] {
+function withOtherRoles({ sites, outside }: SiteCensus, counted: readonly Copy[]): Copy[] {
   const copies = [...counted];
   for (const machine of machinesOf(outside)) {
     const others = machine.filter((node) => !isCounted(node));

@@ -13,7 +13,7 @@ import type { Proposal } from '../../../workspace/proposal/proposal';
 import { farStoreSettings, type NamedLayout } from '../../new/named-layouts';
 import { leaderPlacesOf } from '../leader-rules';
 import { locationOf, nodesIn, storesOf, zoneLevelOf } from '../locations';
-import { changed, descriptionOf, inTurn, type Step } from '../steps';
+import { changed, descriptionOf, type EditStep, inTurn } from '../steps';
 
 const messages = {
   shared: tr('TiKV gets {key}: {value}, as TiDB’s documentation advises for this layout.'),
@@ -21,7 +21,7 @@ const messages = {
 };
 
 /** Returns the step that gives all stores the layout's settings. A value that the user has stated stays. */
-export function withTikvSettings({ tikvSettings }: NamedLayout): Step {
+export function withTikvSettings({ tikvSettings }: NamedLayout): EditStep {
   return (proposal) => {
     const root = asMap(proposal.cluster.root);
     const shared = sharedConfig(proposal.cluster, 'tikv');
@@ -60,7 +60,7 @@ function farStores(proposal: Proposal): Set<string> {
  * Returns the step that keeps the longer election timeouts with the far city. A store that has become far since `before`
  * gets them. A store loses them if it is no longer far, or if it has only copied them from a store elsewhere.
  */
-export function withFarTimeouts(before: Proposal): Step {
+export function withFarTimeouts(before: Proposal): EditStep {
   return (proposal) => {
     const [wasFar, isFar, waited] = [farStores(before), farStores(proposal), waitingStores(before)];
     if (proposal.cluster.kind !== 'tiup' || isFar.size + waited.size === 0) return changed(proposal, {});
@@ -92,7 +92,7 @@ export function withFarTimeouts(before: Proposal): Step {
     );
     // Each key is a step of its own, because the edits of two neighbouring keys can overlap.
     const steps = Object.entries(farStoreSettings).map(
-      ([key, value]): Step =>
+      ([key, value]): EditStep =>
         (one) =>
           changed(one, {
             edits: one.cluster.instances.flatMap((store) => {

@@ -9,7 +9,7 @@ import { exampleRegions, type NamedLayout } from '../../new/named-layouts';
 import { withCaveat } from '../caveats';
 import { addingLevel, labelling } from '../levels';
 import { machinesOf, placeLevelsOf, storesOf } from '../locations';
-import { changed, descriptionOf, inTurn, type Step, withNotes } from '../steps';
+import { changed, descriptionOf, type EditStep, inTurn, withNotes } from '../steps';
 
 const messages = {
   oneZone: tr(
@@ -59,7 +59,7 @@ function valueOn(machine: readonly Node[], level: string): string | undefined {
 }
 
 /** Works like `addingLevel`, also for a level that PD has already. */
-function givingValues(level: string, valueFor: (machine: readonly Node[]) => string | undefined): Step {
+function givingValues(level: string, valueFor: (machine: readonly Node[]) => string | undefined): EditStep {
   return (proposal) => {
     const { levels, nodes } = descriptionOf(proposal);
     if (!levels.includes(level)) return addingLevel(level, valueFor)(proposal);
@@ -69,9 +69,12 @@ function givingValues(level: string, valueFor: (machine: readonly Node[]) => str
 }
 
 /** Returns the step that gives the cluster the levels of a layout. `far` is the name of the far site. */
-export function withSiteLevels(layout: NamedLayout, far: string | undefined): Step {
+export function withSiteLevels(layout: NamedLayout, far: string | undefined): EditStep {
   const withLevel =
-    (level: keyof SiteLevels, assuming: (key: string, levels: SiteLevels, far?: string) => Step): Step =>
+    (
+      level: keyof SiteLevels,
+      assuming: (key: string, levels: SiteLevels, far?: string) => EditStep,
+    ): EditStep =>
     (proposal) => {
       const described = descriptionOf(proposal);
       const levels = siteLevelsOf(described, layout);
@@ -90,7 +93,7 @@ export function withSiteLevels(layout: NamedLayout, far: string | undefined): St
 }
 
 /** Returns the step that puts all machines into one zone. A zone cannot span regions, so each region gets its own. */
-function assumingZones(key: string, levels: SiteLevels, far?: string): Step {
+function assumingZones(key: string, levels: SiteLevels, far?: string): EditStep {
   return (proposal) => {
     const described = descriptionOf(proposal);
     const name = far === 'z1' ? 'z2' : 'z1';
@@ -108,7 +111,7 @@ function assumingZones(key: string, levels: SiteLevels, far?: string): Step {
 }
 
 /** Returns the step that puts all zones but the far one into one region. A machine of an unknown zone gets none. */
-function assumingRegions(key: string, { zone: zoneKey = '' }: SiteLevels, far?: string): Step {
+function assumingRegions(key: string, { zone: zoneKey = '' }: SiteLevels, far?: string): EditStep {
   return (proposal) => {
     const [nearName = '', farName = ''] = exampleRegions.filter((name) => name !== far);
     const isFar = (zone: string | undefined) => far !== undefined && zone?.toLowerCase() === far;
@@ -126,7 +129,7 @@ function assumingRegions(key: string, { zone: zoneKey = '' }: SiteLevels, far?: 
 }
 
 /** Returns the step that gives the far zone a region of its own, if the labels put all zones into one. */
-function separatingFarZone(layout: NamedLayout, far: string | undefined): Step {
+function separatingFarZone(layout: NamedLayout, far: string | undefined): EditStep {
   return (proposal) => {
     const described = descriptionOf(proposal);
     const { region = '', zone = '' } = siteLevelsOf(described, layout);

@@ -7,11 +7,11 @@ import { domainOf, type Node } from '../../../model/description/nodes';
 import type { Proposal } from '../../../workspace/proposal/proposal';
 import { exampleRegions, type NamedLayout } from '../../new/named-layouts';
 import { leaderPlacesOf } from '../leader-rules';
-import { type Location, locationOf, newDomainName, nodesIn, storesOf } from '../locations';
+import { type EditLocation, locationOf, newDomainName, nodesIn, storesOf } from '../locations';
 import { descriptionOf } from '../steps';
 
 export interface LayoutSite {
-  readonly place: Location;
+  readonly place: EditLocation;
   /** The site's share of the copies and of PD, as in the table of layouts. */
   readonly share: number;
   readonly isFar: boolean;
@@ -20,7 +20,7 @@ export interface LayoutSite {
 }
 
 interface Zone {
-  readonly place: Location;
+  readonly place: EditLocation;
   readonly name: string;
   readonly region: string | undefined;
   readonly storeCount: number;
@@ -67,7 +67,7 @@ export function sitesOf(
   const { region: regionKey, zone: zoneKey = '' } = levels;
   const zones = zonesOf(proposal, levels);
   const freeRegions = exampleRegions.filter((name) => zones.every(({ region }) => !isSame(region, name)));
-  const placeOf = (region: string | undefined, zone?: string): Location => ({
+  const placeOf = (region: string | undefined, zone?: string): EditLocation => ({
     ...(regionKey && region && { [regionKey]: region }),
     ...(zone && { [zoneKey]: zone }),
   });

@@ -1,7 +1,13 @@
 /** Lists the edits that *Refactor* offers at a line of a topology. */
 
 import type { UnknownPlace } from '../../../base/findings/finding';
-import { type Arguments, type Message, message, type Template, tr } from '../../../base/messages/message';
+import {
+  type Message,
+  type MessageArguments,
+  message,
+  type Template,
+  tr,
+} from '../../../base/messages/message';
 import { paragraph } from '../../../base/messages/punctuation';
 import type { Place } from '../../../base/text/tree/node';
 import { printBytes } from '../../../base/units/print';
@@ -89,7 +95,7 @@ function asking(
   title: Template,
   prompt: Template,
   [before = '', example = '', after = '']: readonly string[],
-  args: Arguments = {},
+  args: MessageArguments = {},
 ): LineChoice {
   const pairs = [...example.matchAll(/(\w+)=(\S+)/g)].flatMap(([, key = '', value = '']) => {
     const question = pairPrompts[key];

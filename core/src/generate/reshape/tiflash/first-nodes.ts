@@ -16,7 +16,7 @@ import { add } from '../add';
 import { hardwareText } from '../new-hardware';
 import { pairsOf } from '../operands';
 import { set } from '../set';
-import { changed, descriptionOf, inTurn, type Step } from '../steps';
+import { changed, descriptionOf, type EditStep, inTurn } from '../steps';
 
 export interface TiflashEdit {
   readonly kind: 'tiflash';
@@ -105,7 +105,7 @@ function withData(proposal: Proposal, edit: TiflashEdit): Result<Proposal> {
 }
 
 /** Adds nodes of a shape. Hardware that the plan gives for TiFlash stays, and a Pod requests its own. */
-function adding(count: number, shape: NodeShape): Step {
+function adding(count: number, shape: NodeShape): EditStep {
   const figures = [
     ['cpu', shape.cpuCores],
     ['memory', shape.memoryBytes],

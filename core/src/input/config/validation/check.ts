@@ -1,12 +1,12 @@
 /**
- * Models how a server validates its configuration. Most checks compare two `Term`s: settings, constants or formulas.
+ * Models how a server validates its configuration. Most checks compare two `ConfigTerm`s: settings, constants or formulas.
  * `term.of(config)` evaluates a term to an `Amount`.
  */
 
 import type { Severity } from '../../../base/findings/finding';
-import { type Arguments, message, type Template, tr } from '../../../base/messages/message';
+import { type MessageArguments, message, type Template, tr } from '../../../base/messages/message';
 import type { EffectiveConfig } from './in-force';
-import { type Amount, settingTerm, type Term, unitOf } from './terms';
+import { type Amount, type ConfigTerm, settingTerm, unitOf } from './terms';
 
 /** One check that a server makes on its configuration at start-up. */
 export interface ConfigCheck {
@@ -29,7 +29,7 @@ export interface ConfigCheck {
 export interface ConfigRefusal {
   /** The message. Its placeholder `{program}` is filled in later with the server's name. */
   readonly template: Template;
-  readonly args?: Arguments;
+  readonly args?: MessageArguments;
   /**
    * The keys involved; the default is the check's keys. The finding is placed on the first of them that a file sets.
    */
@@ -39,11 +39,11 @@ export interface ConfigRefusal {
   /** A lower severity, for cases in which the server still starts. */
   readonly severity?: Severity;
   /** Candidate fixes. A fix is offered only if the validation passes with it. */
-  readonly changes?: readonly Change[];
+  readonly changes?: readonly SettingTrial[];
 }
 
 /** A change of one setting. */
-export interface Change {
+export interface SettingTrial {
   readonly key: string;
   /** The new value. Undefined removes the key. */
   readonly value?: string | number | boolean;
@@ -87,7 +87,11 @@ function failsComparison(a: number, comparison: Comparison, b: number): boolean 
  * Builds a check from a comparison, as in `must('a', '<=', 'b')`. The server refuses to start unless the comparison
  * holds. A string operand is the key of a setting.
  */
-export function must(left: string | Term, comparison: Comparison, right: string | Term): ConfigCheck {
+export function must(
+  left: string | ConfigTerm,
+  comparison: Comparison,
+  right: string | ConfigTerm,
+): ConfigCheck {
   const [leftTerm, rightTerm] = [termOf(left), termOf(right)];
   return {
     keys: [...leftTerm.keys, ...rightTerm.keys],
@@ -112,7 +116,7 @@ export function must(left: string | Term, comparison: Comparison, right: string 
   };
 }
 
-function termOf(term: string | Term): Term {
+function termOf(term: string | ConfigTerm): ConfigTerm {
   return typeof term === 'string' ? settingTerm(term) : term;
 }
 
@@ -125,7 +129,7 @@ function changeToNearestValid(
   { key, value }: Amount,
   comparison: Comparison,
   limit: number,
-): Change[] {
+): SettingTrial[] {
   if (key === undefined) return [];
   const unit = unitOf(values, key);
   const { step } = comparisons[comparison];
@@ -178,7 +182,7 @@ export function when({ keys, holds }: ConfigCondition, ...checks: readonly Confi
 export function forbidCombination(
   conditions: readonly ConfigCondition[],
   template: Template,
-  ...changes: Change[]
+  ...changes: SettingTrial[]
 ): ConfigCheck {
   return {
     keys: conditions.flatMap(({ keys }) => keys),

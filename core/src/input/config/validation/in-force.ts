@@ -8,7 +8,7 @@ import type { ConfigMap } from '../maps';
 import { amountOf, amountOfText, decodeConfigScalar, faultOf, isPlaceholder } from '../value';
 
 /** The hardware that a process sees. An unknown value is NaN, so that every comparison with it is false. */
-export interface Machine {
+export interface ProcessHardware {
   readonly cores: number;
   readonly memoryBytes: number;
   /** A lower bound of the memory: the request of a Pod without a limit, or else `memoryBytes`. */
@@ -19,7 +19,7 @@ export interface Machine {
 export interface EffectiveConfig {
   /** One of the process's configuration maps. Only its program, its version and its deployer are read here. */
   readonly config: ConfigMap;
-  readonly machine: Machine;
+  readonly machine: ProcessHardware;
   /** The settings that the files state, by their dotted keys. Only keys that some start-up check reads are included. */
   readonly stated: ReadonlyMap<string, ConfigEntry>;
 }

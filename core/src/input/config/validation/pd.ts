@@ -13,7 +13,7 @@ import { zapLogLevels } from '../pd-words';
 import { decodeConfigScalar } from '../value';
 import { type ConfigCheck, must, refusedIf, refusesToStart } from './check';
 import { type EffectiveConfig, flagOf, numberOf, settingTextOf } from './in-force';
-import { constantTerm, formulaTerm, settingTerm, type Term } from './terms';
+import { type ConfigTerm, constantTerm, formulaTerm, settingTerm } from './terms';
 
 /** The code of the rule for a single value that PD rejects. */
 export const refusedValueCode = 'pd/refused-value';
@@ -42,7 +42,7 @@ function notZero(key: string): ConfigCheck {
  * Returns the term of a duration setting. If the files state zero or a negative duration, the term has the default
  * value, as in PD's AdjustDuration.
  */
-function durationTerm(key: string): Term {
+function durationTerm(key: string): ConfigTerm {
   const term = settingTerm(key);
   return {
     keys: term.keys,

@@ -8,7 +8,7 @@ import { printBytes, printDuration, printNumber } from '../../../base/units/prin
 import { configKey } from '../../schemas/config/catalogue';
 import { defaultOf, type EffectiveConfig, numberOf } from './in-force';
 
-export type Unit = 'size' | 'duration' | 'number';
+export type ConfigUnit = 'size' | 'duration' | 'number';
 
 export interface Amount {
   /** The value in bytes, in milliseconds or as a plain number. NaN if it is unknown. */
@@ -25,7 +25,7 @@ export interface Amount {
   readonly formula?: Message;
 }
 
-export interface Term {
+export interface ConfigTerm {
   /** All keys that the term may read. */
   readonly keys: readonly string[];
   /** Evaluates the term for one process. */
@@ -40,12 +40,12 @@ const texts = {
   cores: tr('{value} cores'),
 };
 
-export function printAmount(value: number, unit: Unit): string {
+export function printAmount(value: number, unit: ConfigUnit): string {
   if (unit === 'size') return printBytes(Math.round(value), 'binary');
   return unit === 'duration' ? printDuration(value, 'exact').text : printNumber(value);
 }
 
-export function unitOf({ config }: EffectiveConfig, key: string): Unit {
+export function unitOf({ config }: EffectiveConfig, key: string): ConfigUnit {
   const type = configKey(config.component, key)?.type;
   return type === 'size' || type === 'duration' ? type : 'number';
 }
@@ -53,13 +53,13 @@ export function unitOf({ config }: EffectiveConfig, key: string): Unit {
 /** What the server does if a key is not set. */
 interface UnsetOptions {
   /** The value that the server uses if the key is not set. If undefined, the default from the catalogue of keys is used. */
-  readonly fallback?: Term;
+  readonly fallback?: ConfigTerm;
   /** True if the server treats 0 as "not set". */
   readonly zeroIsUnset?: boolean;
 }
 
 /** Returns a term for the effective value of a key. */
-export function settingTerm(key: string, { fallback, zeroIsUnset = false }: UnsetOptions = {}): Term {
+export function settingTerm(key: string, { fallback, zeroIsUnset = false }: UnsetOptions = {}): ConfigTerm {
   return {
     keys: [key, ...(fallback?.keys ?? [])],
     of: (values) => {
@@ -89,10 +89,10 @@ export function settingTerm(key: string, { fallback, zeroIsUnset = false }: Unse
  */
 export function formulaTerm(
   formula: string | Template,
-  unit: Unit,
-  parts: readonly Term[],
+  unit: ConfigUnit,
+  parts: readonly ConfigTerm[],
   compute: (...parts: number[]) => number,
-): Term {
+): ConfigTerm {
   const template = typeof formula === 'string' ? verbatim(formula) : formula;
   return {
     keys: parts.flatMap(({ keys }) => keys),
@@ -114,13 +114,13 @@ export function formulaTerm(
   };
 }
 
-export function constantTerm(value: number, unit: Unit = 'number'): Term {
+export function constantTerm(value: number, unit: ConfigUnit = 'number'): ConfigTerm {
   const printed = printAmount(value, unit);
   return { keys: [], of: () => ({ value, keys: [], text: message(verbatim(printed)) }) };
 }
 
 /** The cores that the process sees. Under a CPU quota, they may be a fraction. */
-export const coresTerm: Term = {
+export const coresTerm: ConfigTerm = {
   keys: [],
   of: ({ machine }) => ({
     value: machine.cores,

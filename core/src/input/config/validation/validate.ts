@@ -5,7 +5,7 @@ import { introducingRelease, ltsReleases } from '../../../base/facts/versions';
 import { tr } from '../../../base/messages/message';
 import { asScalar } from '../../../base/text/tree/walk';
 import type { ConfigEntry } from '../../formats/keys';
-import type { Change, ConfigCheck, ConfigRefusal } from './check';
+import type { ConfigCheck, ConfigRefusal, SettingTrial } from './check';
 import { type EffectiveConfig, statedKeys } from './in-force';
 
 /** The checks of a server in the order of its validation. */
@@ -29,7 +29,7 @@ export function validationOf(checks: readonly ConfigCheck[]): Validation {
 }
 
 /** A failed check with the reason for the failure. */
-export interface Refused extends ConfigRefusal {
+export interface RefusedConfig extends ConfigRefusal {
   readonly check: ConfigCheck;
   /** The involved keys that a file sets. There is at least one. */
   readonly keys: readonly string[];
@@ -43,14 +43,18 @@ export interface Overlay {
   /** The keys that the instance sets itself. */
   readonly keys: readonly string[];
   /** The failures of the shared settings alone. */
-  readonly sharedFailures: readonly Refused[];
+  readonly sharedFailures: readonly RefusedConfig[];
 }
 
 /**
  * Returns all that the server would reject, although the server itself stops at the first fault. Each key is reported
  * at most once. A failure's `changes` are its suggested fixes; only those that work and break nothing else are kept.
  */
-export function validate(validation: Validation, values: EffectiveConfig, overlay?: Overlay): Refused[] {
+export function validate(
+  validation: Validation,
+  values: EffectiveConfig,
+  overlay?: Overlay,
+): RefusedConfig[] {
   const allFailures =
     overlay === undefined ? refusals(validation, values) : refusalsWithOverlay(validation, values, overlay);
   const reportedKeys = new Set<string>();
@@ -63,7 +67,7 @@ export function validate(validation: Validation, values: EffectiveConfig, overla
     const otherFailedChecks = new Set(
       failures.filter((other) => other !== refused).map(({ check }) => check),
     );
-    const isWorkingFix = (change: Change) =>
+    const isWorkingFix = (change: SettingTrial) =>
       refusals(validation, applyChange(values, change, refused)).every(({ check }) =>
         otherFailedChecks.has(check),
       );
@@ -79,7 +83,7 @@ const likelyReleases = ltsReleases.slice(0, 3);
 
 /** Downgrades a failure to information if the version is a guess and another likely version accepts the settings. */
 function downgradeIfGuessed(
-  { check, template, args }: Refused,
+  { check, template, args }: RefusedConfig,
   values: EffectiveConfig,
 ): Partial<ConfigRefusal> {
   if (!values.config.guessed) return {};
@@ -102,11 +106,11 @@ function refusalsWithOverlay(
   validation: Validation,
   values: EffectiveConfig,
   { keys, sharedFailures }: Overlay,
-): Refused[] {
+): RefusedConfig[] {
   const recheckedFailures = refusals(validation, values, keys);
   if (sharedFailures.length === 0) return recheckedFailures;
   const recheckedIndexes = new Set(keys.flatMap(validation.checksReading));
-  const checkIndexOf = ({ check }: Refused) => validation.checks.indexOf(check);
+  const checkIndexOf = ({ check }: RefusedConfig) => validation.checks.indexOf(check);
   return [
     ...sharedFailures.filter((refused) => !recheckedIndexes.has(checkIndexOf(refused))),
     ...recheckedFailures,
@@ -118,9 +122,9 @@ export function refusals(
   { checks, checksReading }: Validation,
   values: EffectiveConfig,
   changedKeys: readonly string[] = [...values.stated.keys()],
-): Refused[] {
+): RefusedConfig[] {
   const checkIndexes = [...new Set(changedKeys.flatMap(checksReading))].sort((a, b) => a - b);
-  const failures: Refused[] = [];
+  const failures: RefusedConfig[] = [];
   for (const check of checkIndexes.flatMap((index) => checks[index] ?? [])) {
     if (!isInVersion(check, values.config.version)) continue;
     const refusal = check.judge(values);
@@ -142,7 +146,11 @@ function isInVersion({ since, until }: ConfigCheck, version: string): boolean {
  * Returns the configuration after a change. To build the new entry, it copies the entry of the failure's first key and
  * replaces the key and the value. The copy's position in the file is wrong, but no check reads it.
  */
-function applyChange(values: EffectiveConfig, { key, value }: Change, { keys }: Refused): EffectiveConfig {
+function applyChange(
+  values: EffectiveConfig,
+  { key, value }: SettingTrial,
+  { keys }: RefusedConfig,
+): EffectiveConfig {
   const stated = new Map(values.stated);
   const entryToCopy: ConfigEntry | undefined = stated.get(keys[0] ?? '');
   const scalar = asScalar(entryToCopy?.value) ?? entryToCopy?.pair.key;

@@ -9,7 +9,7 @@ import type { MapNode } from '../../../base/text/tree/node';
 import { find, mapAt, scalarAt } from '../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../base/units/bytes';
 import { operatorV2ApiVersion } from '../../schemas/operator/groups';
-import { type Schema, schemaOf } from '../../schemas/operator/schema';
+import { type OpenApiSchema, schemaOf } from '../../schemas/operator/schema';
 import { checkApiVersion } from './api-version';
 import { checkConfig } from './config/syntax';
 import { fieldSchema } from './json';
@@ -52,7 +52,7 @@ export function checkGroup(root: MapNode, old?: MapNode): Finding[] {
 }
 
 /** Returns the names of the fields of a group's `spec.template.spec`. */
-function templateFields(schema: Schema): string[] {
+function templateFields(schema: OpenApiSchema): string[] {
   const template = fieldSchema(fieldSchema(schema, 'spec'), 'template');
   return Object.keys(fieldSchema(template, 'spec')?.fields ?? {});
 }

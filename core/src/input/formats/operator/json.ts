@@ -4,10 +4,13 @@ import type { Json } from '../../../base/text/json/value';
 import type { YamlNode } from '../../../base/text/tree/node';
 import { resolveScalar } from '../../../base/text/tree/scalar';
 import { entries, resolve } from '../../../base/text/tree/walk';
-import { type Schema, schemaRow } from '../../schemas/operator/schema';
+import { type OpenApiSchema, schemaRow } from '../../schemas/operator/schema';
 
 /** Returns a value with its schema's defaults. Returns undefined for a missing or null value without a default. */
-export function effectiveJson(node: YamlNode | undefined, schema: Schema | undefined): Json | undefined {
+export function effectiveJson(
+  node: YamlNode | undefined,
+  schema: OpenApiSchema | undefined,
+): Json | undefined {
   const resolvedNode = resolve(node);
   switch (resolvedNode?.kind) {
     case undefined:
@@ -36,7 +39,7 @@ export function effectiveJson(node: YamlNode | undefined, schema: Schema | undef
 }
 
 /** Returns the schema of an object's field. If the schema does not name the field, returns its schema for arbitrary keys. */
-export function fieldSchema(schema: Schema | undefined, name: string): Schema | undefined {
+export function fieldSchema(schema: OpenApiSchema | undefined, name: string): OpenApiSchema | undefined {
   const fields = schema?.fields;
   const schemaId = fields !== undefined && Object.hasOwn(fields, name) ? fields[name] : schema?.values;
   return schemaId === undefined ? undefined : schemaRow(schemaId);

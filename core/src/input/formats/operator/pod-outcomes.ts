@@ -5,24 +5,24 @@ import { remembered, rememberedOver } from '../../../base/collections/remembered
 import { sum } from '../../../base/collections/sum';
 import type { Role } from '../../../base/facts/roles';
 import type { Place } from '../../../base/text/tree/node';
-import type { Problem } from '../../../engines/scheduler/bounds';
+import type { SchedulingProblem } from '../../../engines/scheduler/bounds';
 import { evenPlacement } from '../../../engines/scheduler/even-placement';
 import { isByHost, refusalOfEmpty } from '../../../engines/scheduler/filters';
 import {
   hostnameKey,
   type KubernetesNode,
-  type NodeGroup,
+  type KubernetesNodeGroup,
   type Pod,
   type PodTerm,
-  type Refusal,
+  type SchedulingRefusal,
 } from '../../../engines/scheduler/model';
-import type { Outcome, Range, Workload, ZoneCount } from '../../../engines/scheduler/outcome';
+import type { CountRange, PodBatch, SchedulingOutcome, ZoneCount } from '../../../engines/scheduler/outcome';
 import { groupNodes, outcomesOf } from '../../../engines/scheduler/outcomes';
 import { furthestRefusal } from '../../../engines/scheduler/search';
 import { allows, selects } from '../../../engines/scheduler/selectors';
 import type { KubernetesIdentity } from '../../cluster/cluster';
 import { realValue } from '../../cluster/node-locations';
-import type { Constraints, PodSet, Term, WrittenRequirement } from '../../cluster/pod-set';
+import type { AffinityTerm, Constraints, PodSet, WrittenRequirement } from '../../cluster/pod-set';
 import { dealByWeight, isZoneKey, isZoneSpread, tidbScheduler, topologiesOf } from './scheduling';
 
 export const zoneKey = 'topology.kubernetes.io/zone';
@@ -55,12 +55,15 @@ export function unknownConstraintOf({ constraints }: PodSet, sets: readonly PodS
   const { scheduler, affinity, antiAffinity, spread } = constraints;
   if (scheduler && scheduler.text !== tidbScheduler) return scheduler;
   const term = [...affinity, ...antiAffinity, ...spread].find(({ isUndecided }) => isUndecided);
-  const isToOthers = (one: Term) => one.onlyIn || !sets.some((set) => selects(one, set.constraints));
+  const isToOthers = (one: AffinityTerm) => one.onlyIn || !sets.some((set) => selects(one, set.constraints));
   return (term ?? affinity.find(isToOthers))?.at;
 }
 
 /** Returns what holds for a set's Pods in every placement. It is undefined for an empty set or an unknown constraint. */
-export function podOutcomeOf(kubernetes: KubernetesIdentity, { constraints }: PodSet): Outcome | undefined {
+export function podOutcomeOf(
+  kubernetes: KubernetesIdentity,
+  { constraints }: PodSet,
+): SchedulingOutcome | undefined {
   return solved(kubernetes).outcomes.get(constraints);
 }
 
@@ -73,7 +76,7 @@ export function evenNodesOf(kubernetes: KubernetesIdentity): ReadonlyMap<Constra
 
 interface Solved {
   readonly problem: ReturnType<typeof schedulingProblemOf>;
-  readonly outcomes: ReadonlyMap<Constraints, Outcome>;
+  readonly outcomes: ReadonlyMap<Constraints, SchedulingOutcome>;
 }
 
 function solved(kubernetes: KubernetesIdentity): Solved {
@@ -100,7 +103,7 @@ function outcomesBySet(problem: Solved['problem']): Solved['outcomes'] {
     ? undefined
     : withoutTerms(problem, isSure);
   const laxOutcomes = lax && outcomesOf(lax);
-  const outcomeAt = (workload: Workload, index: number) => {
+  const outcomeAt = (workload: PodBatch, index: number) => {
     const [outcome, laxWorkload] = [outcomes.get(workload), lax?.workloads[index]];
     const other = laxWorkload && laxOutcomes?.get(laxWorkload);
     return outcome && other ? either(outcome, other) : (outcome ?? []);
@@ -116,7 +119,7 @@ function outcomesBySet(problem: Solved['problem']): Solved['outcomes'] {
 }
 
 /** Returns the problem with only those anti-affinities that `keeps` accepts. */
-function withoutTerms(problem: Problem, keeps: (term: PodTerm) => boolean): Problem {
+function withoutTerms(problem: SchedulingProblem, keeps: (term: PodTerm) => boolean): SchedulingProblem {
   const laxOf = remembered((pod: Pod): Pod => ({ ...pod, antiAffinity: pod.antiAffinity.filter(keeps) }));
   return {
     ...problem,
@@ -132,7 +135,7 @@ function withoutTerms(problem: Problem, keeps: (term: PodTerm) => boolean): Prob
 export function discoveryRefusalOf(
   { nodes }: KubernetesIdentity,
   { discovery }: PodSet,
-): Refusal | undefined {
+): SchedulingRefusal | undefined {
   if (!nodes || !discovery) return undefined;
   const pod = discovery.constraints;
   return nodes.some((node) => !refusalOfEmpty(pod, node))
@@ -140,12 +143,12 @@ export function discoveryRefusalOf(
     : furthestRefusal(nodes.map((node) => refusalOfEmpty(pod, node) || undefined));
 }
 
-type SetWorkload = Workload & { readonly set: PodSet };
+type SetWorkload = PodBatch & { readonly set: PodSet };
 
 /** Returns the Pods in the order of their start, with the Nodes. Without a list of Nodes, each zone has enough. */
 export function schedulingProblemOf(
   kubernetes: KubernetesIdentity,
-): Omit<Problem, 'workloads'> & { readonly workloads: readonly SetWorkload[] } {
+): Omit<SchedulingProblem, 'workloads'> & { readonly workloads: readonly SetWorkload[] } {
   const { podSets, nodes, sites = [] } = kubernetes;
   const rank = ({ role }: PodSet) =>
     startOrder.includes(role) ? startOrder.indexOf(role) : startOrder.length;
@@ -215,7 +218,7 @@ function onAssumedNodes(pod: Pod, zones: readonly string[] | undefined): Pod {
   };
 }
 
-function assumedNodes(zones: readonly string[], workloads: readonly Workload[]): NodeGroup[] {
+function assumedNodes(zones: readonly string[], workloads: readonly PodBatch[]): KubernetesNodeGroup[] {
   const keys = workloads.flatMap(({ pod }) => [
     ...pod.allowedNodes.flat().map(({ key }) => key),
     ...[...pod.affinity, ...pod.antiAffinity, ...pod.spread].map(({ topologyKey }) => topologyKey),
@@ -229,7 +232,7 @@ function assumedNodes(zones: readonly string[], workloads: readonly Workload[]):
 }
 
 /** Adds up the outcomes of two topologies, which share no Node. */
-function together(one: Outcome, other: Outcome): Outcome {
+function together(one: SchedulingOutcome, other: SchedulingOutcome): SchedulingOutcome {
   const countIn = (zone: string): ZoneCount => {
     const both = (end: keyof ZoneCount) =>
       (one.zones.get(zone)?.[end] ?? 0) + (other.zones.get(zone)?.[end] ?? 0);
@@ -246,8 +249,8 @@ function together(one: Outcome, other: Outcome): Outcome {
 }
 
 /** Returns what holds whichever of two outcomes applies. */
-function either(one: Outcome, other: Outcome): Outcome {
-  const span = (a: Range, b: Range = a) => ({
+function either(one: SchedulingOutcome, other: SchedulingOutcome): SchedulingOutcome {
+  const span = (a: CountRange, b: CountRange = a) => ({
     least: Math.min(a.least, b.least),
     most: Math.max(a.most, b.most),
   });

@@ -2,7 +2,7 @@
 
 import type { Finding, Fix } from '../../../base/findings/finding';
 import { newFinding, type Severity } from '../../../base/findings/finding';
-import type { Arguments, Template } from '../../../base/messages/message';
+import type { MessageArguments, Template } from '../../../base/messages/message';
 import type { Place } from '../../../base/text/tree/node';
 
 /** Returns an error at the place `at`. `upstreamPath` is the field's path as the API server or TiDB Operator prints it. */
@@ -10,7 +10,7 @@ export function manifestError(
   code: string,
   at: Place,
   template: Template,
-  args: Arguments,
+  args: MessageArguments,
   upstreamPath: string,
   fixes: readonly Fix[] = [],
 ): Finding {
@@ -22,7 +22,7 @@ export function manifestRisk(
   code: string,
   at: Place,
   template: Template,
-  args: Arguments = {},
+  args: MessageArguments = {},
   severity: Severity = 'warning',
 ): Finding {
   return newFinding(code, severity, at, template, { args, topic: code });

@@ -5,10 +5,10 @@ import type { MapNode } from '../../../base/text/tree/node';
 import { find, mapAt } from '../../../base/text/tree/walk';
 import { selects } from '../../../engines/scheduler/selectors';
 import type {
+  AffinityTerm,
   Constraints,
+  PodScheduling,
   PodSet,
-  Scheduling,
-  Term,
   TopologyKey,
   WrittenRequirement,
 } from '../../cluster/pod-set';
@@ -33,8 +33,8 @@ export function withScheduling(
   };
 }
 
-function schedulingOf(pod: Constraints, topologies: readonly Topology[]): Scheduling {
-  const isOwn = (term: Term) => selects(term, pod);
+function schedulingOf(pod: Constraints, topologies: readonly Topology[]): PodScheduling {
+  const isOwn = (term: AffinityTerm) => selects(term, pod);
   const [required, preferred] = [pod.antiAffinity.filter(isOwn), pod.preferredAntiAffinity.filter(isOwn)];
   const isEnforced = required.length > 0 || pod.scheduler?.text === tidbScheduler;
   const apart = isEnforced || preferred.length > 0;

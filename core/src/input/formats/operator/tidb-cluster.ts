@@ -3,9 +3,9 @@
 import type { MapNode, Pair, ParsedFile, Place } from '../../../base/text/tree/node';
 import { booleanOf } from '../../../base/text/tree/scalar';
 import { asMap, asSequence, find, mapAt, scalarAt, textAt } from '../../../base/text/tree/walk';
-import type { Cluster, Instance, KubernetesIdentity, Section } from '../../cluster/cluster';
+import type { Cluster, FileSection, Instance, KubernetesIdentity } from '../../cluster/cluster';
 import type { PodSet } from '../../cluster/pod-set';
-import type { Shown } from '../../cluster/shown';
+import type { PastedFacts } from '../../cluster/shown';
 import { fromFile, type Sourced } from '../../cluster/source';
 import { components, pdServiceRoles } from '../../schemas/operator/tidb-cluster';
 import { readReplication } from '../replication';
@@ -22,7 +22,7 @@ import { configsOf, readPods } from './pods';
 import { withScheduling } from './scheduling';
 
 /** Marks PD's replication settings as unknown (`unseen`), so that their defaults are not taken as facts. */
-const pdSettingsUnknown: Shown = {
+const pdSettingsUnknown: PastedFacts = {
   unseen: new Set(['max-replicas', 'location-labels']),
   seenRoles: new Set(),
   states: new Map(),
@@ -39,7 +39,7 @@ export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place)
   const instance = instanceLabel === undefined || instanceLabel.template ? name : instanceLabel.text;
   const annotations = mapAt(metadata, 'annotations');
   const instances: Instance[] = [];
-  const sections: Section[] = [];
+  const sections: FileSection[] = [];
   const podSets: PodSet[] = [];
   let lacksPdConfigMap = false;
   for (const { key, role, suffix, port } of components) {

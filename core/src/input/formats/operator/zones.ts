@@ -2,7 +2,7 @@
 
 import { sum } from '../../../base/collections/sum';
 import type { Role } from '../../../base/facts/roles';
-import type { Outcome } from '../../../engines/scheduler/outcome';
+import type { SchedulingOutcome } from '../../../engines/scheduler/outcome';
 import type { KubernetesIdentity } from '../../cluster/cluster';
 import type { PodSet, Zones } from '../../cluster/pod-set';
 import type { PlannedZone } from '../plan/plan';
@@ -59,7 +59,7 @@ export function zonesOf(
 }
 
 /** Returns true if every placement survives the loss of a zone as well as the most even one. Room does not count. */
-function isRepresentative(role: Role, { zones, pending }: Outcome, replicas: number): boolean {
+function isRepresentative(role: Role, { zones, pending }: SchedulingOutcome, replicas: number): boolean {
   const counts = [...zones.values()].filter(({ most }) => most > 0);
   const running = sum(counts.map(({ even }) => even)) - (pending.most - pending.least);
   const [fullest, fullestIfEven] = [

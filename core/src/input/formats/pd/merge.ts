@@ -4,7 +4,7 @@ import { configsDiffer, mergeConfigs } from './config';
 import type { DumpContents } from './dump';
 import { mergeStoreLists } from './store-lists';
 
-export interface Merged {
+export interface MergedDumps {
   readonly contents: DumpContents;
   /** True if the dumps disagree on a setting or a state. */
   readonly differ: boolean;
@@ -14,7 +14,7 @@ export interface Merged {
  * Merges two dumps. For a setting, the value in `preferred` wins. For a member, the worse state wins.
  * Returns undefined for kinds that cannot be merged.
  */
-export function mergeContents(preferred: DumpContents, other: DumpContents): Merged | undefined {
+export function mergeContents(preferred: DumpContents, other: DumpContents): MergedDumps | undefined {
   if (preferred.kind === 'config' && other.kind === 'config') {
     const config = mergeConfigs(preferred.config, other.config);
     return { contents: { ...preferred, config }, differ: configsDiffer(preferred.config, other.config) };

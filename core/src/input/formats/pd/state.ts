@@ -10,7 +10,7 @@ import { dumpCommands, kindByName } from './kind';
 import { mergeContents } from './merge';
 import { dumpCode, messages } from './messages';
 
-export interface ReadState {
+export interface ParsedState {
   /** Undefined if none of the files is usable. */
   readonly state: RunningState | undefined;
   readonly findings: readonly Finding[];
@@ -22,7 +22,7 @@ type ContentsOfKind<K extends DumpContents['kind']> = DumpContents & { kind: K }
  * Combines dumps. Several dumps of the settings, the stores or the members' health are merged. For every other kind,
  * only the most complete dump is used.
  */
-export function stateOf(dumps: readonly Dump[]): ReadState {
+export function stateOf(dumps: readonly Dump[]): ParsedState {
   const findings: Finding[] = [];
   const dumpByKind = new Map<string, Dump>();
   for (const dump of dumps.toSorted(bestFirst)) {

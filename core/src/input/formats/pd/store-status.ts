@@ -3,7 +3,7 @@
 import type { MapNode } from '../../../base/text/tree/node';
 import { textAt } from '../../../base/text/tree/walk';
 import { parseGoDuration } from '../../../base/units/duration';
-import type { NodeState } from '../../../engines/placement/model/store';
+import type { StoreLifeStage } from '../../../engines/placement/model/store';
 import type { RunningStatus } from '../../cluster/running';
 
 type NumericFields = Omit<RunningStatus, 'nodeState' | 'heartbeatMs' | 'isLocalTime' | 'uptimeMs' | 'isBusy'>;
@@ -23,7 +23,7 @@ const jsonKeyByField: Readonly<Record<keyof NumericFields, string>> = {
 };
 
 /** PD's `node_state` of a store, by its lower-case name or its number. */
-export const nodeStates: Readonly<Record<string, NodeState>> = {
+export const nodeStates: Readonly<Record<string, StoreLifeStage>> = {
   preparing: 'Preparing',
   serving: 'Serving',
   removing: 'Removing',

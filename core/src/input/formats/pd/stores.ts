@@ -18,7 +18,7 @@ import {
   textAt,
 } from '../../../base/text/tree/walk';
 import { parseReadableSize } from '../../../base/units/bytes';
-import type { NodeState } from '../../../engines/placement/model/store';
+import type { StoreLifeStage } from '../../../engines/placement/model/store';
 import type { Label } from '../../cluster/label';
 import type { RunningStore, RunningStoreState } from '../../cluster/running';
 import type { Sourced } from '../../cluster/source';
@@ -192,7 +192,7 @@ const stateByName: Readonly<Record<string, RunningStoreState>> = {
 /** The states by their number, which some versions of PD print instead of the name. */
 const stateByNumber: readonly RunningStoreState[] = ['Up', 'Offline', 'Tombstone'];
 /** The states by PD's newer field `node_state`. */
-const stateByNodeState: Readonly<Record<NodeState, RunningStoreState>> = {
+const stateByNodeState: Readonly<Record<StoreLifeStage, RunningStoreState>> = {
   Preparing: 'Up',
   Serving: 'Up',
   Removing: 'Offline',

@@ -118,7 +118,7 @@ export interface Workload {
   readonly replicaRead?: Sourced<string>;
   /** The zone in which the application runs. */
   readonly zone?: Sourced<string>;
-  readonly tables: readonly Table[];
+  readonly tables: readonly PlannedTable[];
   readonly analytics: readonly AnalyticQuery[];
 }
 
@@ -144,7 +144,7 @@ export interface Statements {
   readonly write?: Planned<'share'>;
 }
 
-export interface Table {
+export interface PlannedTable {
   readonly place: Place;
   readonly name?: Sourced<string>;
   /** The size of one copy with its indexes, before compression. It outranks the product of `rows` and `row`. */
@@ -287,12 +287,12 @@ export interface Hardware {
   readonly unknownType?: string;
   readonly cpu?: Planned<'cores'>;
   readonly memory?: Planned<'bytes'>;
-  readonly disks: readonly Disk[];
+  readonly disks: readonly PlanDiskEntry[];
   /** The number of NUMA nodes. */
   readonly numa?: Sourced<number>;
 }
 
-export interface Disk {
+export interface PlanDiskEntry {
   readonly path?: Sourced<string>;
   readonly size?: Planned<'bytes'>;
   /** The operations per second. */

@@ -24,15 +24,15 @@ import { withRightPlaces } from './misplaced';
 import type { PlannedLink } from './network';
 import { dataMeasures, dataPerByteOf, sizeKinds } from './other-sizes';
 import type {
-  Disk,
   Growth,
   Hardware,
   HostPlan,
   Plan,
+  PlanDiskEntry,
+  PlannedTable,
   PlannedZone,
   ScheduledNodes,
   Statements,
-  Table,
   Workload,
 } from './plan';
 import { type AnalyticQuery, type MeasuredRole, memoryRoles, repairWays } from './plan';
@@ -40,13 +40,13 @@ import { readPrices } from './price-list';
 import { planCodes, TypedMapReader } from './reader';
 import { unreadValues } from './unread';
 
-export interface PlanFile {
+export interface ParsedPlan {
   readonly plan: Plan;
   readonly findings: readonly Finding[];
 }
 
 /** Reads the first document of a file that is known to be a plan (`isPlan`). */
-export function readPlan(parsed: ParsedFile): PlanFile {
+export function readPlan(parsed: ParsedFile): ParsedPlan {
   const root = asMap(parsed.documents[0]?.root);
   const place = firstDocumentPlace(parsed);
   const reader = new TypedMapReader(root, planTree);
@@ -192,8 +192,8 @@ function readAnalyticQuery(reader: TypedMapReader, place: MapNode): AnalyticQuer
   });
 }
 
-function readTable(reader: TypedMapReader, place: MapNode): Table {
-  return present<Table>({
+function readTable(reader: TypedMapReader, place: MapNode): PlannedTable {
+  return present<PlannedTable>({
     place,
     name: reader.text('name'),
     size: reader.quantity('size', 'bytes'),
@@ -266,7 +266,7 @@ function readHardware(reader: TypedMapReader): Hardware {
   const ofType = hardwareOfType(reader);
   const singleDiskSize = reader.quantity('disk', 'bytes');
   const listedDisks = reader.items('disks', (disk) =>
-    present<Disk>({
+    present<PlanDiskEntry>({
       path: disk.text('path'),
       size: disk.quantity('size', 'bytes'),
       iops: disk.quantity('iops', 'rate'),

@@ -28,14 +28,14 @@ import { validate } from '../schema/validate';
 import { idleEventKeys, idleExpectationKeys } from './idle-keys';
 import { scenarioMetrics, scenarioOperations, scenarioTree } from './keys';
 import {
-  type Comparison,
+  type ComparisonSign,
   type DoEvent,
   defaultDiskSlowdown,
   type Expectation,
   type FailureMode,
   type Scenario,
   type ScenarioEvent,
-  type Setting,
+  type ScenarioSetting,
 } from './scenario';
 import { writeMetrics } from './write-keys';
 
@@ -200,7 +200,7 @@ function eventOf(map: MapNode, atMs: number): ScenarioEvent | undefined {
 }
 
 /** Flattens settings as pd-ctl takes them: nested maps become dotted keys, and lists become comma-separated values. */
-function settingsOf(map: MapNode | undefined, prefix = ''): Setting[] {
+function settingsOf(map: MapNode | undefined, prefix = ''): ScenarioSetting[] {
   return entries(map).flatMap(({ key, value }) => {
     if (asMap(value) !== undefined) return settingsOf(asMap(value), `${prefix}${key.text}.`);
     const texts = (asSequence(value)?.items ?? [value]).map((item) => asScalar(item)?.text ?? '');
@@ -307,8 +307,8 @@ function readExpectation(map: MapNode, metric: (typeof scenarioMetrics)[number])
   };
 }
 
-const comparisons: readonly Comparison[] = ['<', '<=', '>', '>=', '=', '!='];
+const comparisons: readonly ComparisonSign[] = ['<', '<=', '>', '>=', '=', '!='];
 
-function comparisonOf(text: string | undefined): Comparison {
+function comparisonOf(text: string | undefined): ComparisonSign {
   return comparisons.find((known) => known === text) ?? '=';
 }

@@ -44,7 +44,7 @@ export interface DoEvent {
   readonly place: Place;
   readonly action: ScenarioOperation;
   /** For `set`: the settings to change. */
-  readonly config: readonly Setting[];
+  readonly config: readonly ScenarioSetting[];
   readonly store?: Sourced<string>;
   readonly topology?: Sourced<string>;
   readonly table?: Sourced<string>;
@@ -70,13 +70,13 @@ export const defaultDiskSlowdown = 1000;
 export type ScenarioOperation = (typeof scenarioOperations)[number];
 
 /** A setting such as `schedule.max-store-down-time: 2h`, with its value as written. */
-export interface Setting {
+export interface ScenarioSetting {
   readonly key: string;
   readonly value: string;
   readonly at: Place;
 }
 
-export type Comparison = '<' | '<=' | '>' | '>=' | '=' | '!=';
+export type ComparisonSign = '<' | '<=' | '>' | '>=' | '=' | '!=';
 
 export interface Expectation {
   readonly place: Place;
@@ -84,7 +84,7 @@ export interface Expectation {
   readonly text: string;
   /** A key of the `simulate` command's result, or a short name such as `downtime`. */
   readonly metric: string;
-  readonly comparison: Comparison;
+  readonly comparison: ComparisonSign;
   /** The value in the metric's unit: milliseconds, bytes or a fraction from 0 to 1. */
   readonly value: number;
   /** For the metric `rto`: the percentile over the Regions, from 0 to 100. */

@@ -6,7 +6,7 @@
 
 import type { Message, Template } from '../../../base/messages/message';
 import type { DimensionName } from '../../../base/units/dimension';
-import type { FigureContext } from '../../../base/units/spelling';
+import type { QuantityContext } from '../../../base/units/spelling';
 
 /** The type of a key's value. */
 export type ValueType =
@@ -46,7 +46,7 @@ export interface QuantityType {
   /** A second accepted dimension, as for a growth in percent or in bytes. */
   readonly or?: DimensionName;
   /** What the figure describes, if that decides the meaning of a short unit such as `G` or `m`. */
-  readonly context?: FigureContext;
+  readonly context?: QuantityContext;
   /** The bounds of a plausible value, as quantities. A value outside them is reported as a mistake. */
   readonly min: string;
   readonly max: string;

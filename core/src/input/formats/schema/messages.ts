@@ -2,7 +2,7 @@
 
 import type { Finding } from '../../../base/findings/finding';
 import { newFinding } from '../../../base/findings/finding';
-import { type Arguments, type Template, tr } from '../../../base/messages/message';
+import { type MessageArguments, type Template, tr } from '../../../base/messages/message';
 import type { Place } from '../../../base/text/tree/node';
 
 /**
@@ -36,7 +36,12 @@ export function codesOf(file: 'plan' | 'scenario' | 'settings'): Codes {
  * Returns a finding with the severity `error`. Every fault in a plan, a scenario or the settings is an error, because
  * the value would otherwise be silently ignored.
  */
-export function schemaError(code: string, at: Place, template: Template, args: Arguments = {}): Finding {
+export function schemaError(
+  code: string,
+  at: Place,
+  template: Template,
+  args: MessageArguments = {},
+): Finding {
   const clippedArgs = Object.entries(args).map(([name, value]) => [name, clipped(value)] as const);
   return newFinding(code, 'error', at, template, { args: Object.fromEntries(clippedArgs) });
 }
@@ -44,7 +49,7 @@ export function schemaError(code: string, at: Place, template: Template, args: A
 /** The maximum length of an argument in a message. It is high enough that a list of allowed words is never cut. */
 const maxArgumentLength = 300;
 
-function clipped(value: Arguments[string]): Arguments[string] {
+function clipped(value: MessageArguments[string]): MessageArguments[string] {
   return typeof value === 'string' && value.length > maxArgumentLength
     ? `${value.slice(0, maxArgumentLength)}…`
     : value;

@@ -10,7 +10,7 @@ import { TypedMapReader } from '../plan/reader';
 import { codesOf, schemaError } from '../schema/messages';
 import { validate } from '../schema/validate';
 import { settingsTree } from './keys';
-import type { Ignore, Settings } from './settings';
+import type { FolderSettings, Ignore } from './settings';
 
 export const settingsCodes = codesOf('settings');
 
@@ -20,7 +20,7 @@ const messages = {
 };
 
 export interface SettingsFile {
-  readonly settings: Settings;
+  readonly settings: FolderSettings;
   readonly findings: readonly Finding[];
 }
 
@@ -33,7 +33,7 @@ export function readSettings(parsed: ParsedFile): SettingsFile {
   const root = parsed.documents[0]?.root;
   const reader = new TypedMapReader(asMap(root), settingsTree);
   const ignoreResults = reader.items('ignore', readIgnore);
-  const settings = present<Settings>({
+  const settings = present<FolderSettings>({
     ignore: ignoreResults.flatMap(({ ignore }) => ignore ?? []),
     failOn: reader.word('failOn', ['error', 'warning', 'information', 'hint', 'never'] as const)?.value,
     // A version such as `8.5.0` gets the prefix `v`.

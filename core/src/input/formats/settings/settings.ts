@@ -3,7 +3,7 @@ import type { BaseLanguage } from '../../../base/messages/catalogues';
 import type { Place } from '../../../base/text/tree/node';
 
 /** What a `.regionwise.yaml` sets for the files of its folder and below. */
-export interface Settings {
+export interface FolderSettings {
   readonly ignore: readonly Ignore[];
   /** The lowest severity of a finding that makes a command exit with code 1. */
   readonly failOn?: Severity | 'never';

@@ -8,7 +8,7 @@ import { remembered, rememberedEach } from '../../../base/collections/remembered
 import { rememberedGroups } from '../../../base/collections/remembered-groups';
 import type { MapNode, Place, YamlNode } from '../../../base/text/tree/node';
 import { asScalar, entries, find, firstToken, mapAt } from '../../../base/text/tree/walk';
-import type { Derivation, Field, ServerSection } from '../../schemas/tiup/field';
+import type { DerivedDefault, ServerSection, TopologyField } from '../../schemas/tiup/field';
 import {
   componentSources,
   componentVersions,
@@ -141,7 +141,7 @@ function resolveInstance({ section, node }: ServerItem, global: TiupFieldValues)
  * `tikv-20160`.
  */
 function derive(
-  derivation: Derivation,
+  derivation: DerivedDefault,
   section: ServerSection,
   directory: string,
   ownValues: TiupFieldValues,
@@ -184,7 +184,7 @@ export function platformName(name: string): string {
  * Indexes a section's fields by name, and collects their constant defaults (`fallbacks`) and the rules for their
  * derived defaults.
  */
-const fieldIndexOf = remembered((fields: readonly Field[]) => ({
+const fieldIndexOf = remembered((fields: readonly TopologyField[]) => ({
   byName: new Map(fields.map((field) => [field.name, field])),
   fallbacks: Object.fromEntries(
     fields.flatMap(({ name, fallback }) => (fallback === undefined ? [] : [[name, fallback] as const])),
@@ -196,7 +196,7 @@ const fieldIndexOf = remembered((fields: readonly Field[]) => ({
  * Decodes the scalar `fields` of a map, and fills in the defaults. A field whose value is `unreadable` for TiUP is left
  * out, and gets no default.
  */
-function valuesOf(map: MapNode | undefined, fields: readonly Field[]): TiupFieldValues {
+function valuesOf(map: MapNode | undefined, fields: readonly TopologyField[]): TiupFieldValues {
   const { byName, fallbacks } = fieldIndexOf(fields);
   const values: Record<string, TiupFieldValue> = { ...fallbacks };
 
@@ -217,7 +217,7 @@ const unreadable = Symbol('unreadable');
 /** Decodes the value of a field. Returns undefined for null, an empty text and 0, for which TiUP uses the default. */
 function decodeField(
   node: YamlNode | undefined,
-  { type }: Field,
+  { type }: TopologyField,
 ): TiupFieldValue | typeof unreadable | undefined {
   const scalar = asScalar(node);
   if (scalar === undefined) return node === undefined ? undefined : unreadable;

@@ -1,5 +1,5 @@
 /** Decides whether `tiup cluster edit-config` allows a change to a deployed topology. */
-import type { Field } from '../../schemas/tiup/field';
+import type { TopologyField } from '../../schemas/tiup/field';
 import type { TiupFieldValues } from './effective';
 
 /**
@@ -7,7 +7,7 @@ import type { TiupFieldValues } from './effective';
  * of directories that may only grow.
  */
 export function isEditable(
-  { mutability }: Field,
+  { mutability }: TopologyField,
   before: TiupFieldValues[string] | undefined,
   after: TiupFieldValues[string] | undefined,
 ): boolean {

@@ -15,7 +15,7 @@ import {
   parseSystemdSize,
 } from '../../../base/units/bytes';
 import type { Instance, Resources } from '../../cluster/cluster';
-import { byDefault, fromFile, type Origin, type Sourced } from '../../cluster/source';
+import { byDefault, fromFile, type Sourced, type ValueOrigin } from '../../cluster/source';
 import type { ServerSection } from '../../schemas/tiup/field';
 import { findPath } from '../keys';
 import { readThrottles, throttleOf } from '../throttles';
@@ -174,7 +174,7 @@ function limitOf(
   map: MapNode | undefined,
   key: string,
   parse: (text: string) => number | undefined,
-  origin: Origin,
+  origin: ValueOrigin,
 ): Sourced<number> | undefined {
   const scalar = scalarAt(map, key);
   const value = scalar === undefined ? undefined : parse(scalar.text);

@@ -4,7 +4,7 @@ import { concat } from '../../../base/collections/concat';
 import { remembered, rememberedEach } from '../../../base/collections/remembered';
 import type { MapNode, ParsedFile, Place } from '../../../base/text/tree/node';
 import { asMap, mapAt } from '../../../base/text/tree/walk';
-import type { Cluster, Instance, Section } from '../../cluster/cluster';
+import type { Cluster, FileSection, Instance } from '../../cluster/cluster';
 import type { ServerSection } from '../../schemas/tiup/field';
 import { readReplication } from '../replication';
 import { versionIn, versionOf } from '../version';
@@ -47,7 +47,7 @@ export function readTopology(parsed: ParsedFile, detected: DetectedTopology, pla
 /** Returns a caching `map` function, one for each section. It reuses the `Instance` of each unchanged list item. */
 const instanceMapperOf = remembered((_: ServerSection) => rememberedEach<MapNode, Instance>());
 
-function toSection({ section, pair }: SectionItems): Section {
+function toSection({ section, pair }: SectionItems): FileSection {
   return { role: section.role, name: section.name, key: pair.key, place: pair };
 }
 
@@ -75,7 +75,7 @@ function nameOf(path: string, kind: Cluster['kind']): string {
   return isGenericName && !['', '.', '..'].includes(folder) ? folder : file;
 }
 
-function missingSections(sections: readonly Section[]): string[] {
+function missingSections(sections: readonly FileSection[]): string[] {
   const requiredSections = ['pd_servers', 'tikv_servers', 'tidb_servers'];
   return requiredSections.filter((name) => !sections.some((section) => section.name === name));
 }

@@ -4,10 +4,10 @@ import { majority } from '../../../base/facts/majority';
 import { message } from '../../../base/messages/message';
 import { parseReadableSize } from '../../../base/units/bytes';
 import { notInPd, stateOfWord } from '../../cluster/shown';
-import type { ImportedNode, ImportResult, Inventory } from '../inventory';
+import type { ImportedNode, Inventory, InventoryResult } from '../inventory';
 import { componentOf, isAddress, labelsOf, storeNode, versionOf } from '../node';
-import type { Table } from '../tables/table';
-import { importedResult, importProblem, type Row } from '../terminal/block';
+import type { PastedTable } from '../tables/table';
+import { importedResult, importProblem, type TerminalRow } from '../terminal/block';
 import { messages } from '../terminal/messages';
 import { namePorts } from './display-ports';
 
@@ -15,7 +15,11 @@ import { namePorts } from './display-ports';
  * Reads the output of `display`. `head` has the `key: value` lines above the table, and `command` is the command line
  * that the user ran. Returns undefined for a cluster of another type, such as TiDB Data Migration.
  */
-export function readDisplayRows(head: Row, { columns, rows }: Table, command: string): ImportResult {
+export function readDisplayRows(
+  head: TerminalRow,
+  { columns, rows }: PastedTable,
+  command: string,
+): InventoryResult {
   if ((head.get('cluster_type') ?? 'tidb') !== 'tidb') return undefined;
   const name = head.get('cluster_name');
   const hasTls = head.get('tls_encryption') === 'enabled' || head.get('tls_enabled') === 'true';
@@ -64,7 +68,7 @@ function withoutUnaskedStates(nodes: readonly ImportedNode[]): readonly Imported
   });
 }
 
-function nodeOf(cells: Row): ImportedNode {
+function nodeOf(cells: TerminalRow): ImportedNode {
   const filledCell = (key: string) => (/^-?$/.test(cells.get(key) ?? '') ? undefined : cells.get(key));
   const role = cells.get('role') ?? '';
   const component = componentOf(role.split(' ')[0] ?? '');
@@ -87,7 +91,7 @@ function nodeOf(cells: Row): ImportedNode {
  * Reads the output of `--labels`, where a row with a machine precedes the rows of its stores. The status is ignored,
  * because it shows dead stores as `Up` (TiUP, api/pdapi.go).
  */
-function readLabelsOutput(head: Row, rows: Table['rows']): Inventory {
+function readLabelsOutput(head: TerminalRow, rows: PastedTable['rows']): Inventory {
   const nodes: ImportedNode[] = [];
   let machine = '';
   for (const { cells } of rows) {

@@ -1,7 +1,13 @@
 /** Parses the text output of `tiup cluster display`. Source: TiUP, pkg/cluster/manager/display.go. */
 
 import { message } from '../../../base/messages/message';
-import { brokenBlock, type OutputBlock, type PastePosition, type Row, rowOf } from '../terminal/block';
+import {
+  brokenBlock,
+  type OutputBlock,
+  type PastePosition,
+  rowOf,
+  type TerminalRow,
+} from '../terminal/block';
 import { cellsByTitlePosition, isBlank, isPrompt, nextNonBlank } from '../terminal/lines';
 import { messages } from '../terminal/messages';
 import { readDisplayRows } from './display-rows';
@@ -40,7 +46,7 @@ export function readDisplay({
   }
   const titleLine = textAt(index);
   const columns = (titleLine.match(columnName) ?? []).map(keyOf);
-  const rows: { cells: Row; line: number }[] = [];
+  const rows: { cells: TerminalRow; line: number }[] = [];
   for (index++; !/^Total nodes: *\d/.test(textAt(index)); index++) {
     const row = textAt(index);
     if (index >= lines.length || isPrompt(row))

@@ -1,10 +1,10 @@
 /** Reads information_schema.CLUSTER_INFO and CLUSTER_HARDWARE, which identify an instance by TYPE and INSTANCE. */
 
 import { message } from '../../../base/messages/message';
-import type { ImportedNode, ImportResult } from '../inventory';
+import type { ImportedNode, InventoryResult } from '../inventory';
 import { componentOf, isAddress, versionOf } from '../node';
-import { cellOf, numberOf, type Table } from '../tables/table';
-import { importedResult, importProblem, type Row } from '../terminal/block';
+import { cellOf, numberOf, type PastedTable } from '../tables/table';
+import { importedResult, importProblem, type TerminalRow } from '../terminal/block';
 import { messages } from '../terminal/messages';
 
 /** Returns whether the columns are those of CLUSTER_INFO. Other tables, such as CLUSTER_LOG, also have TYPE and INSTANCE. */
@@ -19,7 +19,7 @@ export function isHardware(columns: readonly string[]): boolean {
   return ['type', 'instance', 'name', 'value'].every((column) => columns.includes(column));
 }
 
-export function readClusterInfo({ rows }: Table): ImportResult {
+export function readClusterInfo({ rows }: PastedTable): InventoryResult {
   const nodes = rows.map(({ cells }): ImportedNode => {
     const node = nodeOf(cells);
     const port = Number(/:(\d+)$/.exec(cells.get('status_address') ?? '')?.[1]);
@@ -44,10 +44,10 @@ export function readClusterInfo({ rows }: Table): ImportResult {
  * Reads CLUSTER_HARDWARE, which has one row for each property of a device. CLUSTER_LOAD has the same columns, so this
  * returns undefined unless some row gives the cores, the memory or a disk's size.
  */
-export function readHardware({ rows }: Table): ImportResult {
+export function readHardware({ rows }: PastedTable): InventoryResult {
   const nodes = new Map<string, ImportedNode>();
   const mountPathByDevice = new Map<string, string>();
-  const deviceKey = (cells: Row) => `${cells.get('instance')} ${cells.get('device_name')}`;
+  const deviceKey = (cells: TerminalRow) => `${cells.get('instance')} ${cells.get('device_name')}`;
   for (const { cells } of rows) {
     if (cells.get('name') === 'path') mountPathByDevice.set(deviceKey(cells), cells.get('value') ?? '');
   }
@@ -73,12 +73,12 @@ export function readHardware({ rows }: Table): ImportResult {
     : (refuseBadAddress(rows) ?? importedResult({ nodes: [...nodes.values()] }));
 }
 
-function nodeOf(cells: Row): ImportedNode {
+function nodeOf(cells: TerminalRow): ImportedNode {
   return { component: componentOf(cells.get('type') ?? ''), address: cells.get('instance') ?? '' };
 }
 
 /** Returns a problem for the first row whose INSTANCE is not `HOST:PORT`, or undefined if all rows are valid. */
-function refuseBadAddress(rows: Table['rows']): ImportResult {
+function refuseBadAddress(rows: PastedTable['rows']): InventoryResult {
   const badRow = rows.find(({ cells }) => !isAddress(nodeOf(cells).address));
   return (
     badRow &&

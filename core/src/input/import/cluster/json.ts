@@ -4,7 +4,7 @@ import { message } from '../../../base/messages/message';
 import { JsonCursor } from '../../../base/text/json/cursor';
 import { asObject, type JsonObject, parseJsonValue } from '../../../base/text/json/value';
 import { type DumpKind, dumpCommands, dumpKindByContent } from '../../formats/pd/kind';
-import type { ImportResult } from '../inventory';
+import type { InventoryResult } from '../inventory';
 import { isKubectlJson } from '../kubectl/detect';
 import { listingOf } from '../kubectl/objects';
 import {
@@ -13,9 +13,9 @@ import {
   importProblem,
   type OutputBlock,
   type PastePosition,
-  type Row,
+  type TerminalRow,
 } from '../terminal/block';
-import type { Line } from '../terminal/lines';
+import type { TerminalLine } from '../terminal/lines';
 import { messages } from '../terminal/messages';
 import { readDisplayRows } from './display-rows';
 import { asFiltered } from './filtered';
@@ -96,7 +96,7 @@ function schedulerKind(command: string, text: string): DumpKind | undefined {
  */
 function takeValue(
   firstLine: string,
-  lines: readonly Line[],
+  lines: readonly TerminalLine[],
   startIndex: number,
   fixLine: (line: string) => string,
 ) {
@@ -118,7 +118,7 @@ function takeValue(
   };
 }
 
-function readDisplayJson(root: JsonObject, line: number, command: string): ImportResult {
+function readDisplayJson(root: JsonObject, line: number, command: string): InventoryResult {
   const list = root.instances ?? root.labels;
   if (!Array.isArray(list)) return undefined;
   const rows = list.map((item) => ({ cells: plainValues(item), line }));
@@ -127,7 +127,7 @@ function readDisplayJson(root: JsonObject, line: number, command: string): Impor
 }
 
 /** Returns the strings, numbers and booleans of an object as text, by their keys. */
-function plainValues(object: unknown): Row {
+function plainValues(object: unknown): TerminalRow {
   const entries = Object.entries(object ?? {}).filter(([, value]) => typeof value !== 'object');
   return new Map(entries.map(([key, value]) => [key, String(value)]));
 }

@@ -4,12 +4,12 @@ import { message } from '../../../base/messages/message';
 import { isObject, parseJsonValue } from '../../../base/text/json/value';
 import { parseReadableSize } from '../../../base/units/bytes';
 import { hasTiflashPort } from '../../formats/pd/stores';
-import type { ImportedNode, ImportResult, Labels } from '../inventory';
+import type { ImportedLabels, ImportedNode, InventoryResult } from '../inventory';
 import { isAddress, storeNode, versionOf } from '../node';
 import { parseCount } from '../schema/size-cells';
-import { cellOf, type DecimalMark, isNull, numberOf, type Table } from '../tables/table';
+import { cellOf, type DecimalMark, isNull, numberOf, type PastedTable } from '../tables/table';
 import { mysqlTimes } from '../tables/times';
-import { importedResult, importProblem, type Row } from '../terminal/block';
+import { importedResult, importProblem, type TerminalRow } from '../terminal/block';
 import { messages } from '../terminal/messages';
 
 /** The numeric columns, such as `leader_count`, that have the same name in a dump. */
@@ -44,7 +44,7 @@ export function isStoreStatus(columns: readonly string[]): boolean {
 }
 
 /** Returns the stores as nodes, and also as a dump if they have ids. The dump has only the fields that the table has. */
-export function readStoreStatus({ columns, rows }: Table): ImportResult {
+export function readStoreStatus({ columns, rows }: PastedTable): InventoryResult {
   if (!columns.includes('address')) return importedResult({ warnings: [message(messages.noAddressColumn)] });
   const decimalMark = decimalMarkOf(rows);
   for (const { cells, line } of rows) {
@@ -91,7 +91,7 @@ export function readStoreStatus({ columns, rows }: Table): ImportResult {
   });
 }
 
-function badValue(column: string, cells: Row, line: number): ImportResult {
+function badValue(column: string, cells: TerminalRow, line: number): InventoryResult {
   return importProblem(
     message(messages.badValue, { column: column.toUpperCase(), value: cells.get(column) ?? '' }),
     line,
@@ -99,7 +99,7 @@ function badValue(column: string, cells: Row, line: number): ImportResult {
 }
 
 /** Returns a comma if some number of the table has a form such as `6.000` Regions, `0,5` or `1.234,567`. */
-function decimalMarkOf(rows: Table['rows']): DecimalMark {
+function decimalMarkOf(rows: PastedTable['rows']): DecimalMark {
   const showsComma = (column: string, text = '') =>
     isDecimal(column)
       ? /(?:^0|\d{4}|\.\d{3}),\d+$|,(?:\d\d?|\d{4,})$/.test(text)
@@ -111,13 +111,13 @@ function decimalMarkOf(rows: Table['rows']): DecimalMark {
 }
 
 /** Returns the number in a cell, or undefined if it has none. */
-function figureOf(cells: Row, column: string, decimalMark: DecimalMark): number | undefined {
+function figureOf(cells: TerminalRow, column: string, decimalMark: DecimalMark): number | undefined {
   const value = isDecimal(column) ? numberOf(cells, column, decimalMark) : parseCount(cellOf(cells, column));
   return Number.isNaN(value) ? undefined : value;
 }
 
 /** Converts a row to a node, and to the store's entry in the output of `pd-ctl store`. */
-function storeOf(cells: Row, decimalMark: DecimalMark, heartbeat: string | undefined) {
+function storeOf(cells: TerminalRow, decimalMark: DecimalMark, heartbeat: string | undefined) {
   const address = cells.get('address') ?? '';
   const labels = cells.has('label') ? labelsIn(cells.get('label') ?? '') : undefined;
   // Without STORE_STATE_NAME, the state comes from the number in STORE_STATE: 1 is Offline and 2 is Tombstone. The
@@ -152,7 +152,7 @@ function storeOf(cells: Row, decimalMark: DecimalMark, heartbeat: string | undef
 }
 
 /** Parses `[{"key": "zone", "value": "a"}]` or `null`. Returns undefined for any other text. */
-function labelsIn(text: string): Labels | undefined {
+function labelsIn(text: string): ImportedLabels | undefined {
   // DBeaver's text puts JSON in quotes, and a backslash before each quote within. A CSV with bars doubles them.
   const json = /^".*"$/.test(text) ? text.slice(1, -1).replace(/["\\]"/g, '"') : text;
   if (isNull(json)) return {};

@@ -4,7 +4,7 @@ import { meanOf, medianOf } from '../../../base/collections/statistics';
 import { sum } from '../../../base/collections/sum';
 import { daysBetween } from '../../../base/units/day';
 import type { HistoryDay, HistoryGap } from './history';
-import type { Change, Jump } from './steps';
+import type { Jump, UsedSpaceChange } from './steps';
 
 /** A drop that came more often would be seen to recur on the measured days. */
 const minHiddenPeriodDays = 21;
@@ -22,7 +22,11 @@ export function gapsOf(history: readonly HistoryDay[], recent: readonly HistoryD
  * Returns the change across a gap without the planned steps in it. They count as done if the gap shows at least half of
  * them beyond `usualRate`, which is in bytes a day.
  */
-export function withoutPlanned(gap: Change, planned: readonly Jump[], usualRate: number): Change {
+export function withoutPlanned(
+  gap: UsedSpaceChange,
+  planned: readonly Jump[],
+  usualRate: number,
+): UsedSpaceChange {
   const bytes = sum(
     planned.flatMap((one) => (one.day > gap.day - gap.days && one.day <= gap.day ? one.bytes : [])),
   );

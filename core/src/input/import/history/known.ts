@@ -99,13 +99,13 @@ export const tikvOf = (stores: readonly KnownStore[] = []) =>
   stores.filter(({ component }) => component === 'tikv');
 
 /** The values that one label has on the TiKV, such as their zones. */
-export interface Places {
+export interface KnownLabelValues {
   readonly key: string;
   readonly values: readonly string[];
 }
 
 /** Returns the values of each label in lower case. The names of the machines come last, under the key `machine`. */
-export function placesOf(stores: readonly KnownStore[]): Places[] {
+export function placesOf(stores: readonly KnownStore[]): KnownLabelValues[] {
   const labels = tikvOf(stores).flatMap(({ labels = {}, address }) => {
     const { form, host = '' } = addressIn(address) ?? {};
     return Object.entries({ ...labels, ...(form === 'host' && { machine: host.replace(/\..*/, '') }) });
@@ -117,7 +117,7 @@ export function placesOf(stores: readonly KnownStore[]): Places[] {
 }
 
 /** Returns the longest of the values that a name has as a whole word. */
-export function placeIn(name: string, { values }: Places): string | undefined {
+export function placeIn(name: string, { values }: KnownLabelValues): string | undefined {
   const wordsOf = (text: string) =>
     ` ${text
       .toLowerCase()

@@ -4,7 +4,7 @@ import { meanOf, medianOf, quantileOf } from '../../../base/collections/statisti
 import { sum } from '../../../base/collections/sum';
 
 /** The change of the used space between two measured days. */
-export interface Change {
+export interface UsedSpaceChange {
   /** The later day, counted from the start of the history. */
   readonly day: number;
   readonly days: number;
@@ -29,17 +29,17 @@ const maxEndedStepDays = 7;
  * `minBytes`. A spike that is soon undone is evened out, and is no jump.
  */
 export function withoutJumps(
-  changes: readonly Change[],
+  changes: readonly UsedSpaceChange[],
   minBytes: number,
-): { jumps: Jump[]; usual: Change[]; noiseBytes: number } {
+): { jumps: Jump[]; usual: UsedSpaceChange[]; noiseBytes: number } {
   const rate = medianOf(changes.map(({ bytes, days }) => bytes / days));
-  const excessOf = ({ bytes, days }: Change) => bytes - rate * days;
+  const excessOf = ({ bytes, days }: UsedSpaceChange) => bytes - rate * days;
   // The noise of several days adds up like that of a random walk.
-  const distanceOf = (change: Change) => Math.abs(excessOf(change)) / Math.sqrt(change.days);
+  const distanceOf = (change: UsedSpaceChange) => Math.abs(excessOf(change)) / Math.sqrt(change.days);
   const noiseBytes = quantileOf(changes.map(distanceOf), changes.length < 12 ? 0.5 : 0.75);
   const limit = Math.max(6 * noiseBytes, 5 * Math.abs(rate), minBytes);
   const jumps: Jump[] = [];
-  const evened = new Map<Change, number>();
+  const evened = new Map<UsedSpaceChange, number>();
   for (const group of neighbours(changes.filter((change) => distanceOf(change) > limit / 2))) {
     const [largest] = group.toSorted((a, b) => distanceOf(b) - distanceOf(a));
     const days = sum(group.map((change) => change.days));
@@ -56,7 +56,7 @@ export function withoutJumps(
       changes.filter(({ day }) => day > (group.at(-1)?.day ?? 0)),
     ].map((side) => side.slice(0, 3));
     // If the days on one side grow nearly as fast, the rate has changed.
-    const goesOn = (side: Change[]) =>
+    const goesOn = (side: UsedSpaceChange[]) =>
       side.length > 0 && side.every((one) => excessOf(one) / one.days / (excess / days) > 1 / 3);
     if (sides.some(goesOn)) continue;
     // A jump in the middle of a day changes two daily means, and the smaller part may be below the limit.
@@ -72,8 +72,8 @@ export function withoutJumps(
 }
 
 /** Groups the changes that have at most one day between them. */
-function neighbours(changes: readonly Change[]): Change[][] {
-  const groups: Change[][] = [];
+function neighbours(changes: readonly UsedSpaceChange[]): UsedSpaceChange[][] {
+  const groups: UsedSpaceChange[][] = [];
   for (const change of changes) {
     const group = groups.at(-1);
     if (group && change.day - change.days - (group.at(-1)?.day ?? 0) <= 1) group.push(change);

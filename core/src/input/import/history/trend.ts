@@ -6,7 +6,7 @@ import { addDays, type Day, daysBetween } from '../../../base/units/day';
 import type { Interval } from '../../../base/units/quantity';
 import { gapsOf, repeatedInGaps, withoutPlanned } from './gaps';
 import type { HistoryDay, HistoryGap, PlannedStep, Trend } from './history';
-import { type Change, type Jump, recurrencesOf, withoutJumps } from './steps';
+import { type Jump, recurrencesOf, type UsedSpaceChange, withoutJumps } from './steps';
 
 const weekDays = 7;
 /** Older days say little about the next quarter. They count only if there are fewer than `minValues` newer ones. */
@@ -33,7 +33,7 @@ export function trendOf(history: readonly HistoryDay[], plannedSteps: readonly P
   const { date: to = '', bytes: size = 0 } = history.at(-1) ?? {};
   const { since, gaps, moves, changes, crossings, period } = periodOf(history, to);
   // The first and the last day of a week's export are partial.
-  const isEnough = (some: readonly Change[]) => daysOf(some) >= weekDays - 2;
+  const isEnough = (some: readonly UsedSpaceChange[]) => daysOf(some) >= weekDays - 2;
   if (daysBetween(since, to) < weekDays || !isEnough([...changes, ...crossings]))
     return { since, growth: undefined, steps: [], gaps, moves };
 
@@ -96,12 +96,12 @@ export function trendOf(history: readonly HistoryDay[], plannedSteps: readonly P
   };
 }
 
-const daysOf = (changes: readonly Change[]) => sum(changes.map(({ days }) => days));
+const daysOf = (changes: readonly UsedSpaceChange[]) => sum(changes.map(({ days }) => days));
 const bytesOf = (changes: readonly Jump[]) => sum(changes.map(({ bytes }) => bytes));
 
 /** Returns the growth of the measured days in bytes a day. `usualRate` and `usualMargin` leave out the recurring steps. */
 function measuredGrowth(
-  usual: readonly Change[],
+  usual: readonly UsedSpaceChange[],
   recurringRates: readonly number[],
   { noiseBytes, roundingBytes }: { readonly noiseBytes: number; readonly roundingBytes: number },
 ) {
@@ -155,12 +155,12 @@ function periodOf(history: readonly HistoryDay[], to: Day) {
   ];
   const since = before && after && hasGap(before.date, after.date) ? before.date : start;
   const rows = settled.filter(({ date }) => date >= since);
-  const changeOf = (from: HistoryDay, { date, bytes }: HistoryDay): Change => ({
+  const changeOf = (from: HistoryDay, { date, bytes }: HistoryDay): UsedSpaceChange => ({
     day: daysBetween(since, date),
     days: daysBetween(from.date, date),
     bytes: bytes - from.bytes,
   });
-  const [changes, crossings]: [Change[], Change[]] = [[], []];
+  const [changes, crossings]: [UsedSpaceChange[], UsedSpaceChange[]] = [[], []];
   rows.forEach((row, index) => {
     const from = rows[index - 1];
     if (from && hasGap(from.date, row.date)) crossings.push(changeOf(from, row));

@@ -1,8 +1,8 @@
 /** Joins all that kubectl printed in one text into one list of Pods and one of Nodes, and says what is missing from them. */
 
 import { type Message, message, tr } from '../../../base/messages/message';
-import type { ImportResult, Inventory } from '../inventory';
-import type { Line } from '../terminal/lines';
+import type { Inventory, InventoryResult } from '../inventory';
+import type { TerminalLine } from '../terminal/lines';
 import { mergedNodes } from './listing';
 import { clustersAmong } from './pods';
 
@@ -23,13 +23,13 @@ const looseLines = {
 };
 
 /** Returns the number of the first line that is an error of kubectl, as a sentence. */
-export function kubectlErrorIn(lines: readonly Line[]): Message | undefined {
+export function kubectlErrorIn(lines: readonly TerminalLine[]): Message | undefined {
   const line = lines.find(({ text }) => errorLine.test(text))?.number;
   return line === undefined ? undefined : message(messages.failed, { line });
 }
 
 /** Returns true if a line is an error of kubectl or, in a table, a row about a Pod or a Node. */
-export function hasKubectlRemains(lines: readonly Line[], isTable: boolean): boolean {
+export function hasKubectlRemains(lines: readonly TerminalLine[], isTable: boolean): boolean {
   const patterns = isTable ? [errorLine, looseLines.pods, looseLines.nodes, /^(?:pod|node)\//] : [errorLine];
   return lines.some(({ text }) => patterns.some((pattern) => pattern.test(text)));
 }
@@ -40,8 +40,8 @@ export function hasKubectlRemains(lines: readonly Line[], isTable: boolean): boo
  */
 export function withPodsAndNodes(
   parts: readonly Inventory[],
-  unreadLines: readonly Line[] = [],
-): ImportResult {
+  unreadLines: readonly TerminalLine[] = [],
+): InventoryResult {
   const listings = parts.flatMap(({ listing }) => listing ?? []);
   if (listings.length === 0) return { ok: true, result: parts };
   const ofPods = listings.filter(({ pods }) => pods.length > 0);

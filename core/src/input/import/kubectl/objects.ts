@@ -2,7 +2,7 @@
 
 import { asArray, asObject, type Json, type JsonObject, valueAt } from '../../../base/text/json/value';
 import { parseKubernetesQuantity } from '../../../base/units/bytes';
-import type { Labels } from '../inventory';
+import type { ImportedLabels } from '../inventory';
 import type { KubectlNode, KubectlPod, Listing } from './listing';
 
 /** Returns the Pods and Nodes of a list or of one object, or undefined if it has only other kinds. */
@@ -95,7 +95,7 @@ function podOf(pod: Json): KubectlPod {
   };
 }
 
-function labelsIn(object: Json): Labels {
+function labelsIn(object: Json): ImportedLabels {
   const labels = asObject(valueAt(object, ['metadata', 'labels'])) ?? {};
   if (hasOnlyTexts(labels)) return labels;
   return Object.fromEntries(
@@ -103,7 +103,7 @@ function labelsIn(object: Json): Labels {
   );
 }
 
-function hasOnlyTexts(object: JsonObject): object is Labels {
+function hasOnlyTexts(object: JsonObject): object is ImportedLabels {
   return Object.values(object).every((value) => typeof value === 'string');
 }
 

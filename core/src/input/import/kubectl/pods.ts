@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../base/collections/maps';
 import { message } from '../../../base/messages/message';
-import type { ImportedNode, ImportResult } from '../inventory';
+import type { ImportedNode, InventoryResult } from '../inventory';
 import { componentOf } from '../node';
 import { importedResult, importProblem } from '../terminal/block';
 import { messages } from '../terminal/messages';
@@ -27,7 +27,7 @@ interface Pod {
  * Returns the name and the nodes of each cluster, or undefined if no Pod belongs to a TiDB cluster. `line` is where
  * the list starts.
  */
-export function clustersAmong(listed: readonly KubectlPod[], line: number | undefined): ImportResult {
+export function clustersAmong(listed: readonly KubectlPod[], line: number | undefined): InventoryResult {
   const candidates = listed.flatMap((pod) => podOf(pod) ?? []);
   // Accept a name in the style of Operator v2 only if its namespace has a PD or a TiKV of v2. An unrelated Pod such
   // as `my-tidb-client` matches that style too.

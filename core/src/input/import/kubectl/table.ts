@@ -8,7 +8,7 @@ import {
   importedResult,
   type OutputBlock,
   type PastePosition,
-  type Row,
+  type TerminalRow,
   warnIfUnterminated,
 } from '../terminal/block';
 import { isBlank, isPrompt, nextNonBlank } from '../terminal/lines';
@@ -145,7 +145,7 @@ function endsInsideLabel(nodes: readonly KubectlNode[]): boolean {
 }
 
 /** Returns the first word of each filled cell. Of two equal titles, the first is kubectl's own. */
-function cellsByTitle(titles: readonly string[], cells: readonly (string | undefined)[]): Row {
+function cellsByTitle(titles: readonly string[], cells: readonly (string | undefined)[]): TerminalRow {
   return new Map(
     titles
       .flatMap((title, at) => {
@@ -157,11 +157,11 @@ function cellsByTitle(titles: readonly string[], cells: readonly (string | undef
 }
 
 /** A list of several kinds prefixes each name with its kind. */
-function nameIn(cells: Row): string {
+function nameIn(cells: TerminalRow): string {
   return (cells.get('name') ?? cells.get('pod') ?? '').replace(/^(?:pod|node)\//, '');
 }
 
-function podOf(cells: Row, command: string): KubectlPod {
+function podOf(cells: TerminalRow, command: string): KubectlPod {
   const commandNamespace = /\s(?:-n|--namespace)[= ]*([a-z\d][a-z\d-]*)(?:\s|$)/.exec(command)?.[1] ?? '';
   const status = cells.get('status') ?? cells.get('phase');
   const node = cells.get('node') ?? cells.get('nodename');

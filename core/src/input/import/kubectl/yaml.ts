@@ -3,9 +3,9 @@
 import { message, tr } from '../../../base/messages/message';
 import { asArray, type Json, toJson } from '../../../base/text/json/value';
 import { parseFile } from '../../../base/text/parse';
-import type { ImportResult } from '../inventory';
+import type { InventoryResult } from '../inventory';
 import { importedResult, importProblem, type OutputBlock, type PastePosition } from '../terminal/block';
-import { isBlank, isPrompt, type Line, nextNonBlank } from '../terminal/lines';
+import { isBlank, isPrompt, nextNonBlank, type TerminalLine } from '../terminal/lines';
 import { namesPodOrNode } from './detect';
 import { isCutOff, listingOf } from './objects';
 
@@ -21,7 +21,7 @@ const edge = `${topKey}|-\\s|---|\\.\\.\\.\\s|[#}\\]]`;
 const [edgeLine, foreignLine] = [new RegExp(`^(?:${edge})`), new RegExp(`^(?!${edge})\\S`, 'm')];
 
 /** Reads a text that is nothing but such YAML, without splitting it into lines. Returns undefined for other texts. */
-export function readWholeYaml(text: string): ImportResult {
+export function readWholeYaml(text: string): InventoryResult {
   return /^(?:---\s+)?(?:apiVersion|kind|items):/.test(text) && !foreignLine.test(text)
     ? readDocuments(text, 1)
     : undefined;
@@ -47,14 +47,14 @@ export function readKubectlYaml({ lines, lineIndex }: PastePosition): OutputBloc
   return { end, content: readDocuments(text.join(''), number) };
 }
 
-function lineAbove(lines: readonly Line[], lineIndex: number): string {
+function lineAbove(lines: readonly TerminalLine[], lineIndex: number): string {
   let index = lineIndex - 1;
   while (index >= 0 && isBlank(lines[index]?.text ?? '')) index--;
   return lines[index]?.text ?? '';
 }
 
 /** Reads each document that has a Pod, a Node or an empty list. `line` is the number of the text's first line. */
-function readDocuments(text: string, line: number): ImportResult {
+function readDocuments(text: string, line: number): InventoryResult {
   const listings = [];
   let documentLine = line;
   for (const document of documentsIn(text)) {

@@ -33,9 +33,9 @@ export const counterNames = [
   'Max_used_connections',
 ] as const;
 
-export type Counter = (typeof counterNames)[number];
+export type StatusCounter = (typeof counterNames)[number];
 /** A counter that the server or the query lacks is absent. */
-export type Counters = Readonly<Partial<Record<Counter, number>>>;
+export type Counters = Readonly<Partial<Record<StatusCounter, number>>>;
 
 export interface ServerStatus {
   readonly counters: Counters & { readonly Questions: number; readonly Uptime: number };

@@ -5,10 +5,10 @@ import { sum } from '../../../base/collections/sum';
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
 import { type Result, refused } from '../../../base/result';
 import { printDuration, printNumber, printShare } from '../../../base/units/print';
-import { type Doubt, withDoubts } from '../doubts';
-import type { Measurement } from '../inventory';
+import { type MeasurementCaveat, withDoubts } from '../doubts';
+import type { ImportedMeasurement } from '../inventory';
 import { readShare } from '../prometheus/load';
-import { type Counter, type Counters, risingCounters, type ServerStatus } from './counters';
+import { type Counters, risingCounters, type ServerStatus, type StatusCounter } from './counters';
 
 /** The load of a MySQL or MariaDB. A figure is absent if the output lacks its counters. */
 export interface ServerLoad {
@@ -27,7 +27,7 @@ export interface ServerLoad {
 
 export interface MeasuredLoad {
   readonly load: ServerLoad;
-  readonly measured: readonly Measurement[];
+  readonly measured: readonly ImportedMeasurement[];
   /** What the figures leave out. */
   readonly notes: readonly Message[];
   readonly warnings: readonly Message[];
@@ -135,7 +135,7 @@ function growthBetween(earlier: Counters, later: Counters): Counters {
 }
 
 /** The counters of the statements that change rows, by the type of statement in TiDB's metrics. */
-const rowChanges: Readonly<Record<string, readonly Counter[]>> = {
+const rowChanges: Readonly<Record<string, readonly StatusCounter[]>> = {
   Insert: ['Com_insert', 'Com_insert_select'],
   Replace: ['Com_replace', 'Com_replace_select'],
   Update: ['Com_update', 'Com_update_multi'],
@@ -148,7 +148,8 @@ const transactionBounds: typeof rowChanges = {
   Rollback: ['Com_rollback'],
 };
 
-const totalOf = (growth: Counters, names: readonly Counter[]) => sum(names.map((name) => growth[name] ?? 0));
+const totalOf = (growth: Counters, names: readonly StatusCounter[]) =>
+  sum(names.map((name) => growth[name] ?? 0));
 
 function loadOf(growth: Counters): ServerLoad {
   const { Uptime: seconds = 0, Questions: queries = 0 } = growth;
@@ -189,7 +190,12 @@ function described(load: ServerLoad, growth: Counters, connections = 0): Measure
   if (load.qps < 1) return { load, measured: [], notes, warnings: [message(messages.idle)] };
   const [qps, duration] = [printNumber(load.qps), durationOf(seconds)];
   const period = sinceStart ? message(messages.sinceStart, { duration }) : duration;
-  const measurement = (key: string, value: string | number, what: Template, args = {}): Measurement => ({
+  const measurement = (
+    key: string,
+    value: string | number,
+    what: Template,
+    args = {},
+  ): ImportedMeasurement => ({
     key: `workload.${key}`,
     value: String(value),
     source: message(messages.source, { period, what: message(what, args) }),
@@ -208,7 +214,7 @@ function described(load: ServerLoad, growth: Counters, connections = 0): Measure
       }),
   ].filter((one) => one !== false);
   // The output may lack the counters for a key. Its doubt then stands beside the first value.
-  const doubt = (name: string, template: Template, args = {}): Doubt => {
+  const doubt = (name: string, template: Template, args = {}): MeasurementCaveat => {
     const value = measured.find(({ key }) => key === `workload.${name}`) ?? measured[0];
     return { keys: value === undefined ? [] : [value.key], text: message(template, args) };
   };

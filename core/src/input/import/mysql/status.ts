@@ -1,10 +1,10 @@
 /** Reads one output of `SHOW GLOBAL STATUS` from MySQL or MariaDB. Only the counters that sizing needs are kept. */
 
 import { message, tr } from '../../../base/messages/message';
-import type { ImportResult } from '../inventory';
-import { cellOf, numberOf, type Table, valueColumnOf } from '../tables/table';
+import type { InventoryResult } from '../inventory';
+import { cellOf, numberOf, type PastedTable, valueColumnOf } from '../tables/table';
 import { importedResult, importProblem, type OutputBlock, type PastePosition } from '../terminal/block';
-import { type Counter, type Counters, counterNames } from './counters';
+import { type Counters, counterNames, type StatusCounter } from './counters';
 
 const messages = {
   lacks: tr(
@@ -28,7 +28,7 @@ const sessionQuery = /^(?!.*global[\s_]+status).*(?:show\s+(?:session\s+|local\s
  * Reads a table of variables that `command` printed. Returns undefined if it counts no statements, as with
  * `SHOW VARIABLES` and the status of a TiDB.
  */
-export function readStatus({ columns, rows }: Table, command: string): ImportResult {
+export function readStatus({ columns, rows }: PastedTable, command: string): InventoryResult {
   const column = valueColumnOf(columns) ?? '';
   // information_schema spells the names in capitals.
   const named = rows.map((row) => ({
@@ -36,7 +36,7 @@ export function readStatus({ columns, rows }: Table, command: string): ImportRes
     ...row,
   }));
   if (!named.some(({ name }) => name === 'questions' || name.startsWith('com_'))) return undefined;
-  const counters: Partial<Record<Counter, number>> = {};
+  const counters: Partial<Record<StatusCounter, number>> = {};
   for (const counter of counterNames) {
     const lowerCase = counter.toLowerCase();
     const [row, repeated] = named.filter(({ name }) => name === lowerCase);

@@ -2,7 +2,7 @@
 
 import { type Message, message } from '../../../base/messages/message';
 import { messages } from './messages';
-import type { QuerySteps, Series } from './query';
+import type { MetricSeries, QuerySteps } from './query';
 
 export interface MonitoredCluster {
   /** The labels that select the cluster's metrics. */
@@ -52,6 +52,6 @@ export function* chooseCluster(wantedName: string | undefined): QuerySteps<Monit
   };
 }
 
-function nameOf({ k8s_cluster, tidb_cluster, cluster }: Series['labels']): string {
+function nameOf({ k8s_cluster, tidb_cluster, cluster }: MetricSeries['labels']): string {
   return [k8s_cluster, tidb_cluster ?? cluster].filter((part) => part !== undefined).join('/');
 }

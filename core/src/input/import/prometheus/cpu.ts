@@ -4,7 +4,7 @@ import { sum } from '../../../base/collections/sum';
 import { roleName } from '../../../base/facts/roles';
 import { message } from '../../../base/messages/message';
 import { printNumber, printShare, printThousands } from '../../../base/units/print';
-import { coresMetric, type Machines, type MeasuredRole } from './machines';
+import { coresMetric, type Machines, type ScrapedRole } from './machines';
 import { messages } from './messages';
 import { peakSource, spikeArguments } from './peak-texts';
 import { notableFactor, type Peak, peakOf } from './peaks';
@@ -18,7 +18,7 @@ const notableShare = 0.05;
 /** Measures `observed.tidbCpu` or `observed.tikvCpu`, and how unevenly the nodes share that work. */
 export function* measureCpu(
   survey: Survey,
-  role: MeasuredRole,
+  role: ScrapedRole,
   machines: Machines,
   queries: { readonly history: readonly TimeSample[]; readonly peak: Peak },
 ): QuerySteps<void> {

@@ -14,7 +14,7 @@ import { type QuerySteps, valuesBy } from './query';
 import type { Survey } from './survey';
 
 const measuredRoles = ['tidb', 'tikv'] as const;
-export type MeasuredRole = (typeof measuredRoles)[number];
+export type ScrapedRole = (typeof measuredRoles)[number];
 
 /**
  * For each role, the metric that reports how many cores a process may use. Only that role exports the metric, so it
@@ -27,11 +27,11 @@ export interface Machines {
    * The total cores of each role, counting every machine as equal to the role's smallest. This matches the generated
    * plan, which describes the smallest machine.
    */
-  readonly cores: ReadonlyMap<MeasuredRole, number>;
+  readonly cores: ReadonlyMap<ScrapedRole, number>;
   /** The cores that each instance of TiDB and TiKV may use. */
   readonly coresByInstance: ReadonlyMap<string, number>;
   /** The number of instances of each role, including those that are down. */
-  readonly counts: ReadonlyMap<MeasuredRole, number>;
+  readonly counts: ReadonlyMap<ScrapedRole, number>;
   /** The TiDB instances, as `HOST:STATUS_PORT` or as Pod names. */
   readonly tidbInstances: readonly string[];
   /** Instances that Prometheus tries to scrape and cannot. */
@@ -61,8 +61,8 @@ export function* measureMachines(survey: Survey): QuerySteps<Machines> {
   const hostCores = byHost(yield* byInstance('node_cpu_seconds_total', { mode: 'idle' }, 'count'));
   const hostMemory = byHost(yield* byInstance('node_memory_MemTotal_bytes'));
   const memoryQuotas = byHost(yield* byInstance('tikv_server_memory_quota_bytes'));
-  const cores = new Map<MeasuredRole, number>();
-  const counts = new Map<MeasuredRole, number>();
+  const cores = new Map<ScrapedRole, number>();
+  const counts = new Map<ScrapedRole, number>();
   const coresByInstance = new Map<string, number>();
   const down = new Set<string>();
   const keysWithDown: string[] = [];
@@ -101,7 +101,7 @@ export function* measureMachines(survey: Survey): QuerySteps<Machines> {
  * Returns the last known cores of the instances that are down. Their metric `up` is 0, while a removed instance has
  * no such metric.
  */
-function* coresOfDown(survey: Survey, role: MeasuredRole): QuerySteps<Map<string, number>> {
+function* coresOfDown(survey: Survey, role: ScrapedRole): QuerySteps<Map<string, number>> {
   const downQuery = `max by (instance) (${survey.select('up')}) == 0`;
   const time = survey.now;
   if ((yield { query: downQuery, time }).length === 0) return new Map();

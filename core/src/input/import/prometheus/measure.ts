@@ -7,7 +7,7 @@ import { groupBy } from '../../../base/collections/maps';
 import { message } from '../../../base/messages/message';
 import { daySeconds } from '../../../base/units/factors';
 import { withDoubts } from '../doubts';
-import type { ImportResult, Inventory } from '../inventory';
+import type { Inventory, InventoryResult } from '../inventory';
 import { chooseCluster } from './clusters';
 import { measureData } from './data';
 import { measureLoad } from './load';
@@ -40,7 +40,7 @@ export function* measureCluster({
   days,
   stores,
   listsTidb,
-}: MeasureOptions): QuerySteps<NonNullable<ImportResult>> {
+}: MeasureOptions): QuerySteps<NonNullable<InventoryResult>> {
   const cluster = yield* chooseCluster(name);
   // If no cluster can be chosen, the result is a message that says why. Only a message has a `template`.
   if ('template' in cluster) return { ok: false, problem: cluster };

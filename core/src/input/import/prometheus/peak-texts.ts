@@ -1,6 +1,6 @@
 /** Describes a peak in words, for the QPS and the CPU alike. */
 
-import { type Arguments, type Message, message, tr } from '../../../base/messages/message';
+import { type Message, type MessageArguments, message, tr } from '../../../base/messages/message';
 import { printDuration } from '../../../base/units/print';
 import { printDay } from '../../../base/units/print-day';
 import type { Peak, Spike } from './peaks';
@@ -19,6 +19,6 @@ export function peakSource({ kind, time }: Peak, history: readonly TimeSample[])
 }
 
 /** Returns the `duration` and the `date` of a spike. `now` is in seconds since 1970. */
-export function spikeArguments({ time, seconds }: Spike, now: number): Arguments {
+export function spikeArguments({ time, seconds }: Spike, now: number): MessageArguments {
   return { duration: printDuration(seconds * 1000), date: printDay(dateOf(time), dateOf(now)) };
 }

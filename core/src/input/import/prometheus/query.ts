@@ -11,14 +11,14 @@ export interface Query {
 
 export type { TimeSample };
 
-export interface Series {
+export interface MetricSeries {
   readonly labels: Readonly<Record<string, string | undefined>>;
   /** The finite samples, in order of time. */
   readonly samples: readonly TimeSample[];
 }
 
 /** A generator that yields one query at a time and receives the series of its reply. */
-export type QuerySteps<Result> = Generator<Query, Result, readonly Series[]>;
+export type QuerySteps<Result> = Generator<Query, Result, readonly MetricSeries[]>;
 
 /** Returns the path and the query string for Prometheus's HTTP API. */
 export function queryPath({ query, time, range }: Query): string {
@@ -41,13 +41,13 @@ interface RawReply {
 }
 
 interface RawSeries {
-  readonly metric: Series['labels'];
+  readonly metric: MetricSeries['labels'];
   readonly value?: readonly [number, string];
   readonly values?: readonly (readonly [number, string])[];
 }
 
-export interface Reply {
-  readonly series: readonly Series[];
+export interface QueryReply {
+  readonly series: readonly MetricSeries[];
   /** The server's warning, if one of its data sources did not answer. */
   readonly partialWarning?: string;
 }
@@ -64,7 +64,7 @@ const spareSteps = 2;
  * Parses a reply that has series with one value (a vector) or with several (a matrix). Returns undefined for any
  * other text.
  */
-export function readReply(text: string): Reply | undefined {
+export function readReply(text: string): QueryReply | undefined {
   try {
     const { status, data, warnings, isPartial } = JSON.parse(text) as RawReply;
     if (status !== 'success' || data?.result === undefined) return undefined;
@@ -89,7 +89,7 @@ export function readReply(text: string): Reply | undefined {
 }
 
 /** Returns whether a reply is plausible for its query: at most one sample for each step, all within the range. */
-export function fitsQuery({ series }: Reply, { range }: Query): boolean {
+export function fitsQuery({ series }: QueryReply, { range }: Query): boolean {
   if (series.length > maxSeries) return false;
   if (range === undefined) return series.every(({ samples }) => samples.length === 1);
   const { start, end, step } = range;
@@ -100,11 +100,11 @@ export function fitsQuery({ series }: Reply, { range }: Query): boolean {
 }
 
 /** Returns the newest value of a series. */
-export function lastValue(series: Series | undefined): number | undefined {
+export function lastValue(series: MetricSeries | undefined): number | undefined {
   return series?.samples.at(-1)?.[1];
 }
 
 /** Returns the newest value of each series, keyed by one of its labels. */
-export function valuesBy(label: string, seriesList: readonly Series[]): Map<string, number> {
+export function valuesBy(label: string, seriesList: readonly MetricSeries[]): Map<string, number> {
   return new Map(seriesList.map((series) => [series.labels[label] ?? '', lastValue(series) ?? 0]));
 }

@@ -1,9 +1,9 @@
 /** Builds the queries for one of the clusters that a Prometheus monitors, and collects its measurements and warnings. */
 
-import { type Arguments, type Message, message, type Template } from '../../../base/messages/message';
+import { type Message, type MessageArguments, message, type Template } from '../../../base/messages/message';
 import { daySeconds } from '../../../base/units/factors';
-import { type Doubt, withDoubts } from '../doubts';
-import type { Measurement } from '../inventory';
+import { type MeasurementCaveat, withDoubts } from '../doubts';
+import type { ImportedMeasurement } from '../inventory';
 import { messages } from './messages';
 import { loadStep } from './peaks';
 import { type QuerySteps, selector, type TimeSample } from './query';
@@ -15,8 +15,8 @@ import { type QuerySteps, selector, type TimeSample } from './query';
 const partSeconds = 3 * daySeconds;
 
 export class Survey {
-  private readonly values: Measurement[] = [];
-  private readonly doubts: Doubt[] = [];
+  private readonly values: ImportedMeasurement[] = [];
+  private readonly doubts: MeasurementCaveat[] = [];
   readonly warnings: Message[] = [];
   /**
    * Several Prometheus replicas may scrape the same instance, and these labels tell their series apart. The set is
@@ -75,24 +75,24 @@ export class Survey {
   }
 
   /** The recorded values, each with its doubts. */
-  get measured(): Measurement[] {
+  get measured(): ImportedMeasurement[] {
     return withDoubts(this.values, this.doubts);
   }
 
   /** Records a value for the plan's `key`. `sourceTemplate` says how it was measured. */
-  add(key: string, value: string, sourceTemplate: Template, args: Arguments = {}): void {
+  add(key: string, value: string, sourceTemplate: Template, args: MessageArguments = {}): void {
     const source = message(messages.source, { date: dateOf(this.now), what: message(sourceTemplate, args) });
     this.values.push({ key, value, source });
   }
 
   /** Warns, and puts the same words beside the values of `keys` in the plan file. Those may be recorded later. */
-  doubt(keys: readonly string[], template: Template, args: Arguments = {}): void {
+  doubt(keys: readonly string[], template: Template, args: MessageArguments = {}): void {
     this.warn(template, args);
     this.doubts.push({ keys, text: message(template, args) });
   }
 
   /** Warns of something that concerns no value in the plan file, such as a missing metric. */
-  warn(template: Template, args: Arguments = {}): void {
+  warn(template: Template, args: MessageArguments = {}): void {
     this.warnings.push(message(template, args));
   }
 }

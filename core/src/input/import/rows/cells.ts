@@ -15,7 +15,7 @@ import {
   varint,
 } from './bytes';
 
-export interface Cell {
+export interface RowCell {
   readonly inRow: Bytes;
   /** Returns the form in a key. `prefix` is the number of indexed characters, or 0 for all. */
   readonly inKey: (prefix: number) => Bytes;
@@ -23,7 +23,7 @@ export interface Cell {
 
 export interface Codec {
   /** Returns undefined for a value that does not fit the type. */
-  readonly encode: (value: Bytes) => Cell | undefined;
+  readonly encode: (value: Bytes) => RowCell | undefined;
   readonly isInteger?: true;
   /** What the form in a key loses, so that TiDB must store it beside the key. */
   readonly loses?: 'case' | 'spaces' | undefined;
@@ -74,7 +74,7 @@ export function codecOf(type: string, tableCollation: string): Codec | undefined
   return encode && { encode };
 }
 
-function integer(value: bigint, isSigned = false): Cell {
+function integer(value: bigint, isSigned = false): RowCell {
   const number = Number(value);
   const span = isSigned ? 2 * Math.max(number, -number - 1) : number;
   return {
@@ -86,14 +86,14 @@ function integer(value: bigint, isSigned = false): Cell {
   };
 }
 
-const flagged = (flag: number, inRow: Bytes): Cell => ({ inRow, inKey: () => byte(flag) + inRow });
+const flagged = (flag: number, inRow: Bytes): RowCell => ({ inRow, inKey: () => byte(flag) + inRow });
 
-function double(value: number): Cell | undefined {
+function double(value: number): RowCell | undefined {
   const bits = bitsOfDouble(value);
   return Number.isFinite(value) ? flagged(5, eightBytes(value < 0 ? ~bits : bits | signBit)) : undefined;
 }
 
-function dateTime(value: Bytes): Cell | undefined {
+function dateTime(value: Bytes): RowCell | undefined {
   const parts = /^(\d{4})[-/](\d\d?)[-/](\d\d?)(?:[ T](\d\d?):(\d\d)(?::(\d\d)(\.\d+)?)?)?/.exec(value);
   if (parts === null) return undefined;
   const part = (index: number) => Number(parts[index] ?? 0);
@@ -101,14 +101,14 @@ function dateTime(value: Bytes): Cell | undefined {
   return integer((BigInt(seconds) << 24n) | BigInt(Math.round(part(7) * 1e6)));
 }
 
-function duration(value: Bytes): Cell | undefined {
+function duration(value: Bytes): RowCell | undefined {
   const [, sign, hours, minutes, seconds] = /^(-?)(\d{1,3}):(\d\d):(\d\d(?:\.\d+)?)$/.exec(value) ?? [];
   const micros = Math.round((Number(hours) * 3600 + Number(minutes) * 60 + Number(seconds)) * 1e6);
   return hours === undefined ? undefined : integer(BigInt(micros) * (sign ? -1000n : 1000n), true);
 }
 
 /** Packs each nine digits into four bytes, counted outwards from the point, as MySQL does. */
-function decimal(value: Bytes, precision: number, scale: number): Cell | undefined {
+function decimal(value: Bytes, precision: number, scale: number): RowCell | undefined {
   const [all, sign, whole = '', fraction = ''] = /^([-+]?)(\d{0,65})(?:[.,](\d*))?$/.exec(value) ?? [];
   if (!all) return undefined;
   const wholeDigits = whole.replace(/^0+/, '').padStart(precision - scale, '0');
@@ -124,7 +124,7 @@ function decimal(value: Bytes, precision: number, scale: number): Cell | undefin
   return flagged(6, byte(precision, scale) + bytes);
 }
 
-function binary(value: Bytes): Cell {
+function binary(value: Bytes): RowCell {
   const inRow = /^0x[\da-f]*$/i.test(value) ? fromHex(value.slice(2)) : value;
   return { inRow, inKey: (prefix) => `\x01${padded(inRow.slice(0, prefix || undefined))}` };
 }
@@ -154,7 +154,7 @@ function weightsOf(text: string): Bytes {
   return weights;
 }
 
-function json(value: Bytes): Cell | undefined {
+function json(value: Bytes): RowCell | undefined {
   try {
     return flagged(10, binaryJson(JSON.parse(textOf(value))).join(''));
   } catch {

@@ -6,7 +6,7 @@
 import { type Definition, summarizeKeys } from '../schema/definition';
 import type { Index } from '../schema/script';
 import { type Bytes, byte, littleEndian, sortable } from './bytes';
-import type { Cell, Codec } from './cells';
+import type { Codec, RowCell } from './cells';
 
 export type KeyValue = readonly [key: Bytes, value: Bytes];
 
@@ -18,7 +18,7 @@ export interface EncodedColumn extends Codec {
 }
 
 /** The cells of a row. NULL is undefined. */
-export type Row = readonly (Cell | undefined)[];
+export type DataRow = readonly (RowCell | undefined)[];
 
 const tablePrefix = `t${sortable(100n)}`;
 
@@ -38,7 +38,7 @@ export function storedIndexesOf(definition: Definition): Index[] {
 export function entryEncoder(
   definition: Definition,
   columns: readonly EncodedColumn[],
-): (row: Row, rowId: number) => KeyValue[] {
+): (row: DataRow, rowId: number) => KeyValue[] {
   const partsOf = (index: Index | undefined) =>
     index?.parts.flatMap(({ column, prefix }) =>
       columns.filter(({ name }) => name === column).map((one) => ({ prefix, ...one })),

@@ -7,7 +7,7 @@ import { isMigration } from '../schema/order';
 import { type Bytes, utf8Of } from './bytes';
 
 /** The first rows of one table in one file. */
-export interface Excerpt {
+export interface RowExcerpt {
   /** The table that INSERT names. Undefined for CSV and TSV. */
   readonly name?: SqlTableName;
   /** The start of a CSV or TSV, or what follows VALUES in each INSERT. `columns` is the list before VALUES. */
@@ -20,7 +20,7 @@ export interface SplitFile {
   readonly path: string;
   /** The text without its rows. */
   readonly text: string;
-  readonly excerpts: readonly Excerpt[];
+  readonly excerpts: readonly RowExcerpt[];
   /** The whole text, if it may be a history. It is one unless its rows belong to a table of the schema. */
   readonly history?: string;
   /** The line from which the file was not read, because it is too long or a quote is never closed. */
@@ -103,7 +103,7 @@ export class InsertSplitter {
   /** The text so far, without rows. */
   text = '';
   hasSchema = false;
-  private readonly tables = new Map<string, Excerpt & { length: number }>();
+  private readonly tables = new Map<string, RowExcerpt & { length: number }>();
   private maxTableLength = excerptLimits.table;
   private keptLength = 0;
   /** The unread text, after one character that has been read. */
@@ -115,7 +115,7 @@ export class InsertSplitter {
   private isInRoutine = false;
   private isAfterInsert = false;
   /** The INSERT that is being read. `closer` ends the string or comment that is open in it. */
-  private insert: { table: Excerpt & { length: number }; line: number; closer: string } | undefined;
+  private insert: { table: RowExcerpt & { length: number }; line: number; closer: string } | undefined;
 
   constructor(
     private readonly path: string,
@@ -247,7 +247,7 @@ export class InsertSplitter {
     return at;
   }
 
-  private trim(table: Excerpt & { length: number }): void {
+  private trim(table: RowExcerpt & { length: number }): void {
     for (let run = table.runs.at(-1); run && table.length > this.maxTableLength; run = table.runs.at(-1)) {
       const excess = table.length - this.maxTableLength;
       const removed = excess < run.text.length ? excess : run.text.length + runBytes;

@@ -8,8 +8,8 @@ import { isVirtualType, unpackColumns } from '../schema/columns';
 import type { Definition } from '../schema/definition';
 import { storedBytes } from './blocks';
 import { codecOf } from './cells';
-import { type EncodedColumn, entryEncoder, type Row, storedIndexesOf } from './entries';
-import type { Excerpt } from './excerpts';
+import { type DataRow, type EncodedColumn, entryEncoder, storedIndexesOf } from './entries';
+import type { RowExcerpt } from './excerpts';
 import { type RowRecord, readingsOf } from './records';
 import { withTablesRepeats } from './repeats';
 
@@ -51,11 +51,11 @@ interface Unusable {
 
 export interface TableExcerpt {
   readonly path: string;
-  readonly excerpt: Excerpt;
+  readonly excerpt: RowExcerpt;
 }
 
 interface Sample {
-  readonly rows: readonly Row[];
+  readonly rows: readonly DataRow[];
   readonly bytes: number;
   /** The rows that were left out, and why the first of them was. */
   readonly unfit?: UnfitRows | undefined;
@@ -119,11 +119,11 @@ export function measureTable(
 function partsOf(
   definition: Definition,
   columns: readonly SampledColumn[],
-  rows: readonly Row[],
+  rows: readonly DataRow[],
   tableRows: number,
 ): ReturnType<typeof storedBytes>[] {
   const encode = entryEncoder(definition, columns);
-  const entriesOf = (some: readonly Row[]) => some.map((row, index) => encode(row, index + 1));
+  const entriesOf = (some: readonly DataRow[]) => some.map((row, index) => encode(row, index + 1));
   const entries = entriesOf(rows);
   return [undefined, ...storedIndexesOf(definition)].map((index, at) => {
     const first = columns.find(({ name }) => name === index?.parts[0]?.column);

@@ -1,7 +1,7 @@
 /** Parses the rows of an excerpt: CSV, TSV or the lists of values of INSERT. */
 
 import { type Bytes, textOf } from './bytes';
-import { type Excerpt, lineBreaksIn, unquoted } from './excerpts';
+import { lineBreaksIn, type RowExcerpt, unquoted } from './excerpts';
 
 export interface RowRecord {
   readonly line: number;
@@ -27,7 +27,7 @@ function namesIn(list: Bytes, separator: string): string[] {
 }
 
 /** Reads the first line of a CSV or TSV. The lines of `body` end in a line feed. */
-export function headerOf({ runs }: Excerpt) {
+export function headerOf({ runs }: RowExcerpt) {
   const text = runs[0]?.text ?? '';
   const [all = '', line = '', lineEnd = '\n'] = /^([^\r\n]*)(\r\n?|\n)?/.exec(text) ?? [];
   const separator = /[,;\t|]/.exec(line)?.[0] ?? '\t';
@@ -42,7 +42,7 @@ export function headerOf({ runs }: Excerpt) {
  * Returns the possible readings of an excerpt, the likeliest first. A file does not say whether its quotes and
  * backslashes are special: Dumpling uses both, `mysql -B` only backslashes, and a spreadsheet only quotes.
  */
-export function readingsOf(excerpt: Excerpt): Iterable<RowRecord>[] {
+export function readingsOf(excerpt: RowExcerpt): Iterable<RowRecord>[] {
   if (excerpt.name !== undefined) return [insertedRows(excerpt)];
   const header = headerOf(excerpt);
   const mayEscape = !/\\./.test(header.body.replace(/\\[0bnrtZN\\"',;|\t]/g, ''));
@@ -103,7 +103,7 @@ const keywords = new Map([
   ['FALSE', '0'],
 ]);
 
-function* insertedRows({ runs, isCut }: Excerpt): Generator<RowRecord> {
+function* insertedRows({ runs, isCut }: RowExcerpt): Generator<RowRecord> {
   let list: Bytes | undefined;
   let columns: string[] | undefined;
   for (const run of runs) {

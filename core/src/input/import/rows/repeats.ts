@@ -5,7 +5,7 @@
 
 import { groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
-import type { Row } from './entries';
+import type { DataRow } from './entries';
 
 /** Every 16th key of a block is stored whole, so longer runs of one value save little more. */
 const longestRun = 16;
@@ -17,11 +17,11 @@ const minPairs = 10;
  * if the sample shows these repeats already.
  */
 export function withTablesRepeats(
-  rows: readonly Row[],
+  rows: readonly DataRow[],
   position: number,
   tableRows: number,
-): Row[] | undefined {
-  const keyOf = (row: Row) => row[position]?.inKey(0);
+): DataRow[] | undefined {
+  const keyOf = (row: DataRow) => row[position]?.inKey(0);
   const middle = rows.length >> 1;
   const firstHalf = groupBy(rows.slice(0, middle), keyOf);
   // Only pairs across the two halves count. A value that repeats among neighbouring rows, such as the order of an

@@ -4,9 +4,9 @@ import { cached, groupBy } from '../../../base/collections/maps';
 import { type Message, message, tr, wordingKey } from '../../../base/messages/message';
 import { abbreviatedList } from '../../../base/messages/name-lists';
 import type { Result } from '../../../base/result';
-import { type Catalogue, type Entry, isSystemSchema } from '../schema/catalogue';
+import { type Catalogue, type CatalogueEntry, isSystemSchema } from '../schema/catalogue';
 import { fileName } from '../schema/order';
-import { type Schema, splitTableName } from '../schema/schema';
+import { type SqlSchema, splitTableName } from '../schema/schema';
 import { textOf } from './bytes';
 import type { SplitFile } from './excerpts';
 import { measureTable, minSample, type TableExcerpt } from './measure';
@@ -27,9 +27,9 @@ const messages = {
 };
 
 /** Returns the schema with the measurements. Refuses damaged rows, and a CSV or TSV that belongs to no table. */
-export function withSamples(schema: Schema, files: readonly SplitFile[]): Result<Schema> {
+export function withSamples(schema: SqlSchema, files: readonly SplitFile[]): Result<SqlSchema> {
   const warnings = [...schema.warnings];
-  const excerptsByTable = new Map<Entry, TableExcerpt[]>();
+  const excerptsByTable = new Map<CatalogueEntry, TableExcerpt[]>();
   for (const { path, excerpts, unreadFrom } of files) {
     let hasUnmatched = false;
     for (const excerpt of excerpts) {
@@ -72,12 +72,12 @@ export function withSamples(schema: Schema, files: readonly SplitFile[]): Result
 }
 
 /** Returns whether a file has rows of a table of the schema. */
-export function isSampleOf({ catalogue }: Schema, { path, excerpts }: SplitFile): boolean {
+export function isSampleOf({ catalogue }: SqlSchema, { path, excerpts }: SplitFile): boolean {
   return excerpts.some((excerpt) => tableOf(catalogue, { path, excerpt })?.definition);
 }
 
 /** Returns the table that an INSERT or the file's name names, or else the only table with the columns of the header. */
-function tableOf(catalogue: Catalogue, { path, excerpt }: TableExcerpt): Entry | undefined {
+function tableOf(catalogue: Catalogue, { path, excerpt }: TableExcerpt): CatalogueEntry | undefined {
   // Dumpling names a file `shop.orders.000000000.csv`.
   const stem = fileName(path).replace(/(?:\.\d+)?\.(?:[ct]sv|sql|txt)(?:\.gz)?$/i, '');
   const named = splitTableName(stem);

@@ -10,7 +10,7 @@ import type { ImportedTable } from '../inventory';
 import { isVirtualType, unpackColumns } from '../schema/columns';
 import { type Definition, summarizeKeys } from '../schema/definition';
 import { countedBytes } from './blocks';
-import { type Cell, codecOf } from './cells';
+import { codecOf, type RowCell } from './cells';
 import { type EncodedColumn, entryEncoder } from './entries';
 
 type End = keyof Interval;
@@ -21,7 +21,7 @@ interface TypicalColumn extends EncodedColumn {
   /** The length that the type allows. */
   readonly maxLength: number;
   /** Returns a value with a length, or with a size from the low to the high end of its type. */
-  readonly cellOf: (length: number, end: End) => Cell | undefined;
+  readonly cellOf: (length: number, end: End) => RowCell | undefined;
 }
 
 /** The widths of single columns and the share of NULL are unknown, so the range is widened by these assumed factors. */

@@ -9,7 +9,7 @@ import type { Definition } from './definition';
 import type { TiflashReplicas } from './script';
 
 /** What the imported files say about one table. */
-export interface Entry {
+export interface CatalogueEntry {
   name: SqlTableName;
   definition?: Definition | undefined;
   /**
@@ -30,29 +30,29 @@ export interface Entry {
 
 export class Catalogue {
   /** The tables in the order in which they were added. */
-  readonly entries = new Set<Entry>();
+  readonly entries = new Set<CatalogueEntry>();
   /** The entries by table name and then by database, both in lower case. A missing database has the key ''. */
-  private readonly byName = new Map<string, Map<string, Entry[]>>();
+  private readonly byName = new Map<string, Map<string, CatalogueEntry[]>>();
 
   /**
    * `isInSeveralDatabases` takes a lower-case table name, and returns whether it occurs in several imported databases.
    */
   constructor(private readonly isInSeveralDatabases: (table: string) => boolean) {}
 
-  add(entry: Entry): Entry {
+  add(entry: CatalogueEntry): CatalogueEntry {
     const [table, database] = lookupKeysOf(entry.name);
-    const databases = this.byName.get(table) ?? new Map<string, Entry[]>();
+    const databases = this.byName.get(table) ?? new Map<string, CatalogueEntry[]>();
     this.byName.set(table, databases.set(database, [...(databases.get(database) ?? []), entry]));
     this.entries.add(entry);
     return entry;
   }
 
-  remove(entry: Entry): void {
+  remove(entry: CatalogueEntry): void {
     this.unlist(entry);
     this.entries.delete(entry);
   }
 
-  rename(entry: Entry, name: SqlTableName): void {
+  rename(entry: CatalogueEntry, name: SqlTableName): void {
     this.unlist(entry);
     entry.name = name;
     this.add(entry);
@@ -63,7 +63,10 @@ export class Catalogue {
    * allowing a missing database (`orders` matches `shop.orders`). These are filtered by `acceptsInexact`, and exactly
    * one must remain.
    */
-  find(name: SqlTableName, acceptsInexact: (entry: Entry) => boolean = () => true): Entry | undefined {
+  find(
+    name: SqlTableName,
+    acceptsInexact: (entry: CatalogueEntry) => boolean = () => true,
+  ): CatalogueEntry | undefined {
     const [table, database] = lookupKeysOf(name);
     const databases = this.byName.get(table);
     if (databases === undefined) return undefined;
@@ -90,7 +93,7 @@ export class Catalogue {
   }
 
   /** Removes an entry from `byName` only. */
-  private unlist(entry: Entry): void {
+  private unlist(entry: CatalogueEntry): void {
     const [table, database] = lookupKeysOf(entry.name);
     const databases = this.byName.get(table);
     const others = databases?.get(database)?.filter((other) => other !== entry) ?? [];

@@ -6,24 +6,26 @@
 import { message } from '../../../base/messages/message';
 import type { SqlTableName } from '../../cluster/tiflash-statements';
 import { indexClause, policyIn, readAlterations, readItem, readOptions, tiflashIn } from './clauses';
-import { type Column, packColumns } from './columns';
+import { packColumns, type SchemaColumn } from './columns';
 import { messages } from './messages';
-import type { Change, Clause, IfExists } from './script';
-import { Cursor, splitAtCommas, type Term } from './terms';
+import type { Clause, IfExists, StatementEffect } from './script';
+import { type SqlTerm, splitAtCommas, TermReader } from './terms';
 
 /** The words that begin the query of `CREATE TABLE … SELECT`. */
 const queryStarts = new Set(['SELECT', 'AS', 'WITH']);
-const notUnderstood: readonly Change[] = [{ kind: 'unread', reason: message(messages.notUnderstood) }];
+const notUnderstood: readonly StatementEffect[] = [
+  { kind: 'unread', reason: message(messages.notUnderstood) },
+];
 
 /**
  * Returns the changes that a statement makes. `database` is the current database. Returns undefined if a CREATE TABLE
  * ends before its columns.
  */
 export function changesOf(
-  terms: readonly Term[],
+  terms: readonly SqlTerm[],
   database: string | undefined,
-): readonly Change[] | undefined {
-  const cursor = new Cursor(terms);
+): readonly StatementEffect[] | undefined {
+  const cursor = new TermReader(terms);
   const verb = cursor.next()?.word;
   // The words between the verb and the kind of object, such as OR REPLACE, TEMPORARY or UNIQUE.
   const modifiers = new Set<string>();
@@ -38,8 +40,8 @@ export function changesOf(
   const ifExists = modifiers.has('REPLACE') || verb === 'ALTER' ? 'replace' : hasIfClause ? 'keep' : 'refuse';
   const isTemporary = modifiers.has('TEMPORARY');
   const readTableName = (from = cursor) => readName(from, database);
-  const readCommaList = (read: (item: Cursor) => Change | undefined) => {
-    const changes = splitAtCommas(cursor.rest()).map((item) => read(new Cursor(item)));
+  const readCommaList = (read: (item: TermReader) => StatementEffect | undefined) => {
+    const changes = splitAtCommas(cursor.rest()).map((item) => read(new TermReader(item)));
     return changes.every((change) => change !== undefined) ? changes : notUnderstood;
   };
   switch (`${verb} ${objectKind}`) {
@@ -51,7 +53,7 @@ export function changesOf(
       // `newNameCursor` is set if there is a RENAME TO clause, and points at the new name.
       const { clauses, renamed: newNameCursor } = readAlterations(cursor.rest());
       if (newNameCursor?.rest().length === 0) return notUnderstood;
-      const altered: Change[] =
+      const altered: StatementEffect[] =
         clauses.length === 0 ? [] : [{ kind: 'alterTable', name, clauses, isOptional: hasIfClause }];
       return newNameCursor === undefined
         ? altered
@@ -106,7 +108,7 @@ export function changesOf(
       // ALTER DATABASE may omit the name, and then means the current database.
       const target = /^(?:PLACEMENT|DEFAULT|SET)$/.test(cursor.word()) ? (database ?? '') : cursor.name();
       const policyClause = policyIn(cursor.rest());
-      const changes: Change[] = [];
+      const changes: StatementEffect[] = [];
       if (modifiers.has('REPLACE'))
         changes.push({ kind: 'dropDatabase', database: target, isOptional: true });
       if (verb === 'CREATE') changes.push({ kind: 'createDatabase', database: target });
@@ -143,15 +145,15 @@ export function changesOf(
 
 /** Reads a CREATE TABLE from its name on. The columns come from a list in parentheses, from LIKE, or from a query. */
 function readCreation(
-  cursor: Cursor,
+  cursor: TermReader,
   database: string | undefined,
   { ifExists, isTemporary }: { readonly ifExists: IfExists; readonly isTemporary: boolean },
-): readonly Change[] | undefined {
+): readonly StatementEffect[] | undefined {
   const name = readName(cursor, database);
   const rest = cursor.rest();
   const [first] = rest;
   if (first === undefined) return undefined;
-  const likeCursor = new Cursor(first.inner ?? rest);
+  const likeCursor = new TermReader(first.inner ?? rest);
   const likeTable = likeCursor.take('LIKE') ? readName(likeCursor, database) : undefined;
   // Find the term at which a query starts, if any. A WITH outside parentheses does not count, because it is a table
   // option, as in WITH SYSTEM VERSIONING.
@@ -163,7 +165,7 @@ function readCreation(
   if (body === undefined && likeTable === undefined && queryIndex < 0) return notUnderstood;
   const options = rest.slice(body === undefined ? 0 : 1, queryIndex < 0 ? undefined : queryIndex);
   if (body !== undefined && isDumplingView(body, options)) return [{ kind: 'createView', name }];
-  const ownColumns: Column[] = [];
+  const ownColumns: SchemaColumn[] = [];
   const clauses = readOptions(options);
   const collate = options.findIndex(({ word }) => word === 'COLLATE');
   const collation = collate < 0 ? undefined : options[collate + (options[collate + 1]?.word === '=' ? 2 : 1)];
@@ -191,7 +193,7 @@ function readCreation(
 }
 
 /** Returns whether a table is Dumpling's placeholder for a view, which has bare `int` columns, MyISAM and no charset. */
-function isDumplingView(body: readonly Term[], options: readonly Term[]): boolean {
+function isDumplingView(body: readonly SqlTerm[], options: readonly SqlTerm[]): boolean {
   return (
     options.length === 3 &&
     options.map(({ text }) => text).join('') === 'ENGINE=MyISAM' &&
@@ -200,12 +202,12 @@ function isDumplingView(body: readonly Term[], options: readonly Term[]): boolea
   );
 }
 
-function readName(cursor: Cursor, database: string | undefined): SqlTableName {
+function readName(cursor: TermReader, database: string | undefined): SqlTableName {
   const first = cursor.name();
   return cursor.take('.') ? { database: first, table: cursor.name() } : { database, table: first };
 }
 
 /** Skips MariaDB's `WAIT 5` and `NOWAIT`. */
-function skipWait(cursor: Cursor): void {
+function skipWait(cursor: TermReader): void {
   if (cursor.takeOne('WAIT', 'NOWAIT') === 'WAIT') cursor.next();
 }

@@ -6,7 +6,7 @@
 
 import type { Pattern } from './columns';
 import type { Clause, Index, Partition, TiflashReplicas } from './script';
-import { Cursor, splitAtCommas, type Term, unquotedName } from './terms';
+import { type SqlTerm, splitAtCommas, TermReader, unquotedName } from './terms';
 
 /** The column types whose values are assumed to increase with each insert. */
 const timeTypes = new Set(['DATE', 'DATETIME', 'TIMESTAMP']);
@@ -23,13 +23,13 @@ const listClause =
 /** The most partitions that MySQL and TiDB allow. */
 const maxPartitions = 8192;
 
-const lowerNameOf = (term: Term | undefined) => unquotedName(term).toLowerCase();
+const lowerNameOf = (term: SqlTerm | undefined) => unquotedName(term).toLowerCase();
 
 /**
  * Reads a column, an index or a constraint, as in CREATE TABLE and after ADD. A clause `isOptional` if it has IF EXISTS
  * or IF NOT EXISTS.
  */
-export function readItem(item: readonly Term[], isOptional = false): Clause[] {
+export function readItem(item: readonly SqlTerm[], isOptional = false): Clause[] {
   const first = item[0]?.word ?? '';
   const second = item[1]?.word ?? '';
   if (
@@ -48,7 +48,7 @@ export function readItem(item: readonly Term[], isOptional = false): Clause[] {
 }
 
 /** Returns a column's name, how its values are generated (`pattern`), and the indexes that its attributes add (`keys`). */
-function readColumn(item: readonly Term[], isOptional: boolean) {
+function readColumn(item: readonly SqlTerm[], isOptional: boolean) {
   const name = lowerNameOf(item[0]);
   let type = item[1]?.word ?? '';
   const typeArguments = typesWithArguments.has(type) ? item[2]?.inner : undefined;
@@ -86,8 +86,8 @@ function readColumn(item: readonly Term[], isOptional: boolean) {
 }
 
 /** Reads an index or a constraint. A CHECK constraint adds no index, so it returns no clause. */
-function readKey(item: readonly Term[]): Clause[] {
-  const cursor = new Cursor(item);
+function readKey(item: readonly SqlTerm[]): Clause[] {
+  const cursor = new TermReader(item);
   const isConstraint = cursor.take('CONSTRAINT');
   let isOptional = cursor.take('IF', 'NOT', 'EXISTS');
   const constraintName =
@@ -114,7 +114,7 @@ function readKey(item: readonly Term[]): Clause[] {
 export function indexClause(
   kindWord: string,
   name: string,
-  terms: readonly Term[],
+  terms: readonly SqlTerm[],
   isOptional: boolean,
 ): Clause {
   const columns = terms.find(({ inner }) => inner)?.inner;
@@ -138,13 +138,13 @@ export function indexClause(
   };
 }
 
-function clusteringOf(terms: readonly Term[]): Pick<Index, 'clustered'> {
+function clusteringOf(terms: readonly SqlTerm[]): Pick<Index, 'clustered'> {
   const word = terms.find((term) => term.word === 'CLUSTERED' || term.word === 'NONCLUSTERED')?.word;
   return word === undefined ? {} : { clustered: word === 'CLUSTERED' };
 }
 
 /** Reads the options and the partitions of a table. */
-export function readOptions(terms: readonly Term[]): Clause[] {
+export function readOptions(terms: readonly SqlTerm[]): Clause[] {
   const clauses: Clause[] = [];
   const bits = numberAfter('SHARD_ROW_ID_BITS', terms);
   if (bits !== undefined) clauses.push({ kind: 'shardBits', bits });
@@ -168,13 +168,13 @@ export function numberedPartitions(from: number, to: number): Partition[] {
   }));
 }
 
-function partitionsIn(terms: readonly Term[]): Partition[] | undefined {
+function partitionsIn(terms: readonly SqlTerm[]): Partition[] | undefined {
   const list = terms.find(({ inner }) => inner?.[0]?.word === 'PARTITION')?.inner;
   return list && splitAtCommas(list).map((item) => ({ name: lowerNameOf(item[1]), ...policyIn(item) }));
 }
 
 /** Returns the policy of a `PLACEMENT POLICY = name` clause among the terms, or undefined if there is no such clause. */
-export function policyIn(terms: readonly Term[]): { readonly policy: string | undefined } | undefined {
+export function policyIn(terms: readonly SqlTerm[]): { readonly policy: string | undefined } | undefined {
   const start = indexOfPair('PLACEMENT', 'POLICY', terms);
   if (start < 0) return undefined;
   // The name may follow `=` or `SET`. The name `default` means that there is no policy.
@@ -183,7 +183,7 @@ export function policyIn(terms: readonly Term[]): { readonly policy: string | un
 }
 
 /** Returns the setting of a `SET TIFLASH REPLICA` clause among the terms, or undefined if it is missing or invalid. */
-export function tiflashIn(terms: readonly Term[]): TiflashReplicas | undefined {
+export function tiflashIn(terms: readonly SqlTerm[]): TiflashReplicas | undefined {
   const start = indexOfPair('SET', 'TIFLASH', terms);
   const count = start < 0 ? undefined : numberAfter('REPLICA', terms.slice(start));
   if (count === undefined) return undefined;
@@ -197,25 +197,28 @@ export function tiflashIn(terms: readonly Term[]): TiflashReplicas | undefined {
     : undefined;
 }
 
-function indexOfPair(first: string, second: string, terms: readonly Term[]): number {
+function indexOfPair(first: string, second: string, terms: readonly SqlTerm[]): number {
   return terms.findIndex(({ word }, index) => word === first && terms[index + 1]?.word === second);
 }
 
-function numberAfter(option: string, terms: readonly Term[]): number | undefined {
+function numberAfter(option: string, terms: readonly SqlTerm[]): number | undefined {
   const index = terms.findIndex(({ word }) => word === option);
   const value = index < 0 ? '' : (terms[index + (terms[index + 1]?.word === '=' ? 2 : 1)]?.word ?? '');
   return /^\d+$/.test(value) ? Number(value) : undefined;
 }
 
 /** Reads the clauses after `ALTER TABLE name`. If the table is renamed, also returns a cursor at its new name. */
-export function readAlterations(terms: readonly Term[]): { clauses: Clause[]; renamed: Cursor | undefined } {
+export function readAlterations(terms: readonly SqlTerm[]): {
+  clauses: Clause[];
+  renamed: TermReader | undefined;
+} {
   const clauses: Clause[][] = [];
-  let renamed: Cursor | undefined;
+  let renamed: TermReader | undefined;
   const items = splitAtCommas(terms);
   for (const [index, item] of items.entries()) {
-    const cursor = new Cursor(item);
+    const cursor = new TermReader(item);
     if (listClause.test(`${cursor.word()} ${cursor.word(1)}`)) {
-      clauses.push(readListClause(new Cursor(items.slice(index).flat())));
+      clauses.push(readListClause(new TermReader(items.slice(index).flat())));
       break;
     }
     if (cursor.word() === 'SET' && cursor.word(1) === 'TIFLASH' && cursor.word(2) === 'REPLICA') {
@@ -251,7 +254,7 @@ export function readAlterations(terms: readonly Term[]): { clauses: Clause[]; re
 }
 
 /** Reads a clause that ends in a list. Only DROP PARTITION and REORGANIZE PARTITION change the table. */
-function readListClause(cursor: Cursor): Clause[] {
+function readListClause(cursor: TermReader): Clause[] {
   if (!cursor.take('DROP', 'PARTITION') && !cursor.take('REORGANIZE', 'PARTITION')) return [];
   const isOptional = cursor.take('IF', 'EXISTS');
   const rest = cursor.rest();
@@ -260,7 +263,7 @@ function readListClause(cursor: Cursor): Clause[] {
 }
 
 /** Reads one clause of ALTER TABLE. Returns undefined if the clause is not understood. */
-function readAlteration(cursor: Cursor): Clause[] | undefined {
+function readAlteration(cursor: TermReader): Clause[] | undefined {
   const verb = cursor.next()?.word ?? '';
   switch (verb) {
     case 'ADD':
@@ -303,7 +306,7 @@ function readAlteration(cursor: Cursor): Clause[] | undefined {
   }
 }
 
-function readAddition(cursor: Cursor): Clause[] | undefined {
+function readAddition(cursor: TermReader): Clause[] | undefined {
   const isPartition = cursor.take('PARTITION');
   cursor.take('COLUMN');
   const isOptional = cursor.take('IF', 'NOT', 'EXISTS');
@@ -319,7 +322,7 @@ function readAddition(cursor: Cursor): Clause[] | undefined {
   return rest.length < 2 ? undefined : readItem(end < 0 ? rest : rest.slice(0, end), isOptional);
 }
 
-function readRemoval(cursor: Cursor): Clause[] | undefined {
+function readRemoval(cursor: TermReader): Clause[] | undefined {
   if (cursor.take('PRIMARY', 'KEY')) return [{ kind: 'dropIndex', name: 'primary', isOptional: false }];
   // Dropping a foreign key does not drop its index.
   if (

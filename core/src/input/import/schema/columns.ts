@@ -15,10 +15,10 @@ export interface Columns {
   /** The types of all columns, joined likewise. */
   readonly types: string;
   /** The columns that have a pattern. */
-  readonly patterns: readonly Omit<Column, 'type'>[];
+  readonly patterns: readonly Omit<SchemaColumn, 'type'>[];
 }
 
-export interface Column {
+export interface SchemaColumn {
   readonly name: string;
   readonly pattern: Pattern;
   /**
@@ -28,12 +28,12 @@ export interface Column {
   readonly type: string;
 }
 
-/** Returns true if a `Column.type` is that of a generated column whose values are not stored. */
+/** Returns true if a `SchemaColumn.type` is that of a generated column whose values are not stored. */
 export function isVirtualType(type: string): boolean {
   return /^.* AS\b(?!.* (?:STORED|PERSISTENT))/.test(type);
 }
 
-export function packColumns(columns: readonly Column[]): Columns {
+export function packColumns(columns: readonly SchemaColumn[]): Columns {
   return {
     names: columns.map(({ name }) => name).join('\0'),
     types: columns.map(({ type }) => type).join('\0'),
@@ -44,9 +44,9 @@ export function packColumns(columns: readonly Column[]): Columns {
 }
 
 /** Returns the columns by their names. */
-export function unpackColumns({ names, types, patterns }: Columns): Map<string, Column> {
+export function unpackColumns({ names, types, patterns }: Columns): Map<string, SchemaColumn> {
   const typeList = types.split('\0');
-  const columns = new Map<string, Column>();
+  const columns = new Map<string, SchemaColumn>();
   for (const [index, name] of names.split('\0').entries())
     columns.set(name, {
       name,

@@ -4,12 +4,12 @@
  */
 
 import { message, type Template } from '../../../base/messages/message';
-import type { ImportResult } from '../inventory';
-import type { Line } from '../terminal/lines';
+import type { InventoryResult } from '../inventory';
+import type { TerminalLine } from '../terminal/lines';
 import { changesOf } from './changes';
 import { messages } from './messages';
-import type { Change, Statement } from './script';
-import { type Piece, piecesOf } from './split';
+import type { SqlStatement, StatementEffect } from './script';
+import { piecesOf, type SqlPiece } from './split';
 import { unquotedName } from './terms';
 
 interface Options {
@@ -33,14 +33,14 @@ const changesTables = /\b(?:(?:CREATE|ALTER|DROP|RENAME)\s+TABLE|(?:CREATE|DROP)
 const serverError = /\s*ERROR \d+ /y;
 
 /** Reads DDL. Returns undefined if the lines affect no table, database or view. A truncated statement gives a problem. */
-export function readDdl(lines: readonly Line[], options: Options = {}): ImportResult {
+export function readDdl(lines: readonly TerminalLine[], options: Options = {}): InventoryResult {
   // Remove the client's continuation prompts.
   const joined = lines.map((line) => line.text).join('\n');
   const text = joined.includes('> ') ? joined.replace(/^ +[-'"`]> /gm, '') : joined;
   const hasHeader = text.includes(' dump ') && /^-- (?:MySQL|MariaDB) dump /m.test(text);
   const lacksEnd = hasHeader && !/^-- Dump completed/m.test(text);
   const reader = new ScriptReader(text, options.database);
-  const statements: Statement[] = [];
+  const statements: SqlStatement[] = [];
   let [lineIndex, lineEnd] = [0, text.indexOf('\n')];
   for (const piece of piecesOf(text)) {
     // Advance to the line in which the piece starts.
@@ -61,7 +61,7 @@ export function readDdl(lines: readonly Line[], options: Options = {}): ImportRe
   const isAcceptedSql =
     !reader.hasNonSql &&
     (options.anySql === 'always' || (options.anySql === 'changes' && reader.hasNonQuery));
-  const isRelevant = (change: Change) =>
+  const isRelevant = (change: StatementEffect) =>
     options.anySql === undefined ? isSchemaChange(change) : change.kind !== 'unread';
   if (!hasHeader && !isAcceptedSql && !statements.some(({ changes }) => changes.some(isRelevant)))
     return undefined;
@@ -83,7 +83,7 @@ export function shortenStatement(start: string): string {
  * Returns whether a change shows that its file is a schema. Placement statements do not: a file with only those is read
  * with a topology instead.
  */
-function isSchemaChange(change: Change): boolean {
+function isSchemaChange(change: StatementEffect): boolean {
   if (change.kind === 'alterTable')
     return change.clauses.some(({ kind }) => kind !== 'policy' && kind !== 'tiflash' && kind !== 'unknown');
   return /^(?:create|drop|rename)/.test(change.kind);
@@ -114,7 +114,7 @@ class ScriptReader {
   ) {}
 
   /** Returns the changes of one piece, or undefined if the statement is truncated. */
-  read(piece: Piece): readonly Change[] | undefined {
+  read(piece: SqlPiece): readonly StatementEffect[] | undefined {
     const source = this.text.slice(piece.from, piece.to);
     if (piece.kind === 'comment' || piece.kind === 'prompt') {
       // The header of a dump and the prompt of a client name the current database.
@@ -144,7 +144,7 @@ class ScriptReader {
    * Returns a warning for a piece that may change tables but cannot be applied, such as a `source` command or dynamic
    * SQL. Also records the procedures and strings that change tables, for a later CALL or EXECUTE.
    */
-  private reasonToWarn(kind: Piece['kind'], source: string): Template | undefined {
+  private reasonToWarn(kind: SqlPiece['kind'], source: string): Template | undefined {
     if (kind === 'text') {
       if (/^(?:source|\\\.) +\S+\s*$/i.test(source)) return messages.sourceCommand;
       return /^(?:CREATE|ALTER|DROP|RENAME|FLASHBACK|RECOVER|create|alter|drop|rename) /.test(source)

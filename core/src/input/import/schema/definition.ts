@@ -3,7 +3,7 @@
 import { type Message, message, type Template } from '../../../base/messages/message';
 import type { ImportedTable } from '../inventory';
 import { numberedPartitions } from './clauses';
-import { type Column, type Columns, packColumns, unpackColumns } from './columns';
+import { type Columns, packColumns, type SchemaColumn, unpackColumns } from './columns';
 import { messages } from './messages';
 import type { Clause, Index, Partition } from './script';
 
@@ -97,7 +97,7 @@ function changeColumns(definition: Definition, clauses: readonly Clause[], refus
   const additions = clauses.filter((clause) => clause.kind === 'addColumn');
   const addedNames = new Set(additions.map(({ name }) => name));
   const newNameByOld = new Map<string, string>();
-  const changedColumns: Column[] = [];
+  const changedColumns: SchemaColumn[] = [];
   const removedNames: string[] = [];
   for (const clause of clauses) {
     if (clause.kind !== 'dropColumn' && clause.kind !== 'changeColumn') continue;

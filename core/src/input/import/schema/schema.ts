@@ -1,6 +1,6 @@
 /**
  * Applies the SQL statements of all files in order, and returns the resulting tables and placement policies. A `Server`
- * holds the state that the files share, and a `Session` applies one file to it. "Sizes" means a table's row from
+ * holds the state that the files share, and a `SqlSession` applies one file to it. "Sizes" means a table's row from
  * information_schema.TABLES.
  */
 
@@ -9,13 +9,13 @@ import { abbreviatedList } from '../../../base/messages/name-lists';
 import type { SqlTableName } from '../../cluster/tiflash-statements';
 import { sqlTableName } from '../../cluster/tiflash-statements';
 import type { ImportedTable, Inventory } from '../inventory';
-import { Catalogue, type Entry } from './catalogue';
+import { Catalogue, type CatalogueEntry } from './catalogue';
 import { shortenStatement } from './ddl';
 import { summarizeKeys } from './definition';
 import { messages } from './messages';
 import { dumplingDatabase, inRunningOrder, isDownMigration, isMigration } from './order';
-import type { Statement } from './script';
-import { type PolicyAssignment, type Server, Session, type TiflashAssignment } from './session';
+import type { SqlStatement } from './script';
+import { type ImportedAssignment, type Server, SqlSession, type TiflashAssignment } from './session';
 
 export interface SchemaFile {
   readonly path: string;
@@ -23,13 +23,13 @@ export interface SchemaFile {
   readonly parts: readonly Inventory[];
 }
 
-export interface Schema {
+export interface SqlSchema {
   readonly tables: readonly ImportedTable[];
   /** The definitions of the tables. Its entries are in the order of `tables`. */
   readonly catalogue: Catalogue;
   readonly policies: readonly { readonly name: string; readonly options: string }[];
   /** The tables and partitions that have a policy. */
-  readonly placed: readonly PolicyAssignment[];
+  readonly placed: readonly ImportedAssignment[];
   /** The tables for which a statement sets the number of TiFlash replicas, even to 0. */
   readonly replicated: readonly TiflashAssignment[];
   /** The placement policies that `ALTER RANGE` sets for the key ranges `global` and `meta`. */
@@ -44,7 +44,7 @@ const maxListedStatements = 20;
  * Returns the schema of all files. If two files define one table, the first wins. ALTER, RENAME and DROP apply to the
  * definitions and sizes of earlier files. A statement that cannot be applied gives a warning.
  */
-export function schemaOf(allFiles: readonly SchemaFile[]): Schema {
+export function schemaOf(allFiles: readonly SchemaFile[]): SqlSchema {
   // A down migration undoes another migration, so it is skipped.
   const downMigrations = allFiles.filter(
     ({ path, parts }) => isDownMigration(path) && parts.some(({ script }) => script),
@@ -60,7 +60,7 @@ export function schemaOf(allFiles: readonly SchemaFile[]): Schema {
     unmatchedReplicas: [],
   };
   const warnings: Message[] = [];
-  const failures: { where: string; statement: Statement; reason: Message }[] = [];
+  const failures: { where: string; statement: SqlStatement; reason: Message }[] = [];
   // Dumpling, TiDB's export tool, puts the database name into each file name. It is used only if the files come from
   // several databases.
   const hasSeveralDatabases = new Set(files.flatMap(({ path }) => dumplingDatabase(path) ?? [])).size > 1;
@@ -70,7 +70,7 @@ export function schemaOf(allFiles: readonly SchemaFile[]): Schema {
     const scripts = parts.flatMap(({ script }) => script ?? []);
     const kind = isMigration(path) ? 'migration' : scripts.some(({ isDump }) => isDump) ? 'dump' : 'other';
     // All migrations count as one script, which has the number -1.
-    const session = new Session(server, {
+    const session = new SqlSession(server, {
       origin: { file: fileIndex, script: kind === 'migration' ? -1 : fileIndex },
       kind,
       database:
@@ -136,7 +136,7 @@ function applyPendingTiflash({ tables, unmatchedReplicas }: Server): TiflashAssi
   return unmatchedReplicas.filter(({ database, table, replicas }) => {
     // A setting for a whole database affects only the tables that existed when it ran. A table that is known only
     // from its sizes counts as existing then. A table that a later file creates does not.
-    const existedInDatabase = ({ name, definition }: Entry) =>
+    const existedInDatabase = ({ name, definition }: CatalogueEntry) =>
       definition === undefined && name.database?.toLowerCase() === database?.toLowerCase();
     const matches =
       table === undefined
@@ -148,7 +148,7 @@ function applyPendingTiflash({ tables, unmatchedReplicas }: Server): TiflashAssi
 }
 
 /** Returns true if a statement makes several changes, so that some may be applied although one fails. */
-function isCompound({ changes }: Statement): boolean {
+function isCompound({ changes }: SqlStatement): boolean {
   return (
     changes.length > 1 || changes.some((change) => change.kind === 'alterTable' && change.clauses.length > 1)
   );
@@ -184,7 +184,7 @@ export function splitTableName(name: string): SqlTableName {
  * Merges the keys from a table's definition with its sizes. If both give a field, the source that was read first
  * wins.
  */
-function tableOf(entry: Entry): ImportedTable {
+function tableOf(entry: CatalogueEntry): ImportedTable {
   const { definition, sizes, sizesFirst, tiflash } = entry;
   const keys = definition && summarizeKeys(definition);
   const name = sqlTableName(entry.name);
@@ -193,7 +193,7 @@ function tableOf(entry: Entry): ImportedTable {
 }
 
 /** Returns the placement policies of a table and of its partitions. */
-function policiesOf({ name, definition, sizes, sizesFirst }: Entry): PolicyAssignment[] {
+function policiesOf({ name, definition, sizes, sizesFirst }: CatalogueEntry): ImportedAssignment[] {
   const policy = (sizesFirst ? sizes?.policy : undefined) ?? definition?.policy ?? sizes?.policy;
   return [
     ...(policy === undefined ? [] : [{ name, policy }]),

@@ -81,7 +81,7 @@ export type Clause =
 export type IfExists = 'refuse' | 'keep' | 'replace';
 
 /** One effect of a statement. `isOptional` is true for IF EXISTS. */
-export type Change =
+export type StatementEffect =
   | {
       readonly kind: 'createTable';
       readonly name: SqlTableName;
@@ -141,17 +141,17 @@ export type Change =
   /** A statement that may change tables but cannot be applied. */
   | { readonly kind: 'unread'; readonly reason: Message };
 
-export interface Statement {
+export interface SqlStatement {
   /** The line in the file, counted from 1. */
   readonly line: number;
   /** The first characters of the statement, for messages. */
   readonly start: string;
-  readonly changes: readonly Change[];
+  readonly changes: readonly StatementEffect[];
 }
 
 /** The schema statements of one text. */
-export interface Script {
-  readonly statements: readonly Statement[];
+export interface SqlScript {
+  readonly statements: readonly SqlStatement[];
   /** True if a dump tool wrote the script, so that it describes tables and does not change them. */
   readonly isDump: boolean;
   /** The current database at the end of the script. */

@@ -1,6 +1,6 @@
 /**
- * Applies the SQL statements of one file to the known tables, as one connection to a server would. A `Change` is one
- * parsed statement. An `Entry` is a table with its definition (from CREATE TABLE) and its sizes (from
+ * Applies the SQL statements of one file to the known tables, as one connection to a server would. A `StatementEffect` is one
+ * parsed statement. A `CatalogueEntry` is a table with its definition (from CREATE TABLE) and its sizes (from
  * information_schema.TABLES), either of which may be missing.
  */
 
@@ -8,13 +8,13 @@ import { type Message, message } from '../../../base/messages/message';
 import type { SqlTableName } from '../../cluster/tiflash-statements';
 import { sqlTableName } from '../../cluster/tiflash-statements';
 import type { ImportedTable } from '../inventory';
-import { Catalogue, type Entry, isSystemSchema } from './catalogue';
+import { Catalogue, type CatalogueEntry, isSystemSchema } from './catalogue';
 import { applyClauses, bareDefinition, type Definition, summarizeKeys } from './definition';
 import { messages } from './messages';
-import type { Change, TiflashReplicas } from './script';
+import type { StatementEffect, TiflashReplicas } from './script';
 
 /** A table or a partition with its placement policy, which is undefined for DEFAULT. */
-export interface PolicyAssignment {
+export interface ImportedAssignment {
   readonly name: SqlTableName;
   readonly partition?: string | undefined;
   readonly policy: string | undefined;
@@ -37,7 +37,7 @@ export interface Server {
   /** The placement policies of the key ranges `global` and `meta`. */
   readonly ranges: Map<string, string | undefined>;
   /** The placement policies of tables that no file defines. */
-  readonly unmatchedPolicies: PolicyAssignment[];
+  readonly unmatchedPolicies: ImportedAssignment[];
   /** The TiFlash replicas of tables that no file has defined so far. */
   readonly unmatchedReplicas: TiflashAssignment[];
 }
@@ -47,7 +47,7 @@ export interface CurrentFile {
    * The indexes of the file and of its SQL script. Each file is a script of its own, except that all migrations form
    * one script.
    */
-  readonly origin: NonNullable<Entry['origin']>;
+  readonly origin: NonNullable<CatalogueEntry['origin']>;
   /**
    * An SQL dump, such as mysqldump's output, describes tables. A migration changes them. Any other file may do either.
    */
@@ -56,9 +56,9 @@ export interface CurrentFile {
   readonly database: string | undefined;
 }
 
-type ChangeOf<Kind extends Change['kind']> = Extract<Change, { kind: Kind }>;
+type ChangeOf<Kind extends StatementEffect['kind']> = Extract<StatementEffect, { kind: Kind }>;
 
-export class Session {
+export class SqlSession {
   /** The temporary tables, which last only for this file. */
   private readonly temporary = new Catalogue(() => true);
   /**
@@ -70,10 +70,13 @@ export class Session {
    * If this file redefines a table from an earlier file, the earlier definition is saved here. The first definition
    * wins, so `close` restores it.
    */
-  private readonly earlierDefinitions = new Map<Entry, Pick<Entry, 'definition' | 'origin'>>();
-  private readonly dropped: Entry[] = [];
+  private readonly earlierDefinitions = new Map<
+    CatalogueEntry,
+    Pick<CatalogueEntry, 'definition' | 'origin'>
+  >();
+  private readonly dropped: CatalogueEntry[] = [];
   /** The tables for which this file has given sizes. */
-  private readonly sized = new Set<Entry>();
+  private readonly sized = new Set<CatalogueEntry>();
 
   constructor(
     private readonly server: Server,
@@ -81,7 +84,7 @@ export class Session {
   ) {}
 
   /** Applies a change. Returns the reasons why it, or a part of it, could not be applied. */
-  apply(change: Change): readonly Message[] {
+  apply(change: StatementEffect): readonly Message[] {
     const { tables, views, databases, ranges } = this.server;
     if ('name' in change && isSystemSchema(change.name.database)) return [];
     switch (change.kind) {
@@ -304,7 +307,7 @@ export class Session {
     return isAccepted ? [] : [this.notFound(change.name)];
   }
 
-  private drop(entry: Entry, isOptional: boolean): void {
+  private drop(entry: CatalogueEntry, isOptional: boolean): void {
     this.server.tables.remove(entry);
     if (isOptional && this.isFromOtherScript(entry)) this.setAside.add(entry);
     else this.dropped.push(entry);
@@ -325,15 +328,16 @@ export class Session {
    * Returns whether a table comes from another script. Only such a table may match a name inexactly: within one
    * script, `orders` and `archive.orders` are different tables.
    */
-  private readonly isFromOtherScript = (entry: Entry) => entry.origin?.script !== this.file.origin.script;
+  private readonly isFromOtherScript = (entry: CatalogueEntry) =>
+    entry.origin?.script !== this.file.origin.script;
 
   /** Returns the table of a name. A temporary table hides a permanent table of the same name. */
-  private findTable(name: SqlTableName): Entry | undefined {
+  private findTable(name: SqlTableName): CatalogueEntry | undefined {
     return this.temporary.find(this.qualified(name)) ?? this.server.tables.find(this.qualified(name));
   }
 
   /** Returns the entry, with a missing database filled in from the name. Creates the entry if it is undefined. */
-  private ensureEntry(entry: Entry | undefined, name: SqlTableName): Entry {
+  private ensureEntry(entry: CatalogueEntry | undefined, name: SqlTableName): CatalogueEntry {
     if (entry === undefined) return this.server.tables.add({ name });
     if (entry.name.database === undefined && name.database !== undefined)
       this.server.tables.rename(entry, name);

@@ -1,12 +1,12 @@
 /** Reads the cells of a row of information_schema.TABLES. */
 
 import { cellOf } from '../tables/table';
-import type { Row } from '../terminal/block';
+import type { TerminalRow } from '../terminal/block';
 
 const maxListedNames = 5;
 
 /** Returns `database.table`, or only the table if the row has no database. */
-export function rowTableName(row: Row): string {
+export function rowTableName(row: TerminalRow): string {
   const [database, table] = [cellOf(row, 'table_schema'), row.get('table_name') || 'NULL'];
   return database === undefined ? table : `${database}.${table}`;
 }
@@ -32,7 +32,7 @@ export function parseCount(text: string | undefined): number | undefined {
 }
 
 /** Returns whether a table's format or engine compresses its data. */
-export function isCompressed(row: Row): boolean {
+export function isCompressed(row: TerminalRow): boolean {
   return ['row_format', 'create_options', 'engine'].some((column) =>
     /compress|rocksdb|tokudb|archive/i.test(cellOf(row, column) ?? ''),
   );

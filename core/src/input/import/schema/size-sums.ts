@@ -6,7 +6,7 @@
 import { groupBy } from '../../../base/collections/maps';
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
 import { cellOf } from '../tables/table';
-import type { Row } from '../terminal/block';
+import type { TerminalRow } from '../terminal/block';
 import { abbreviateNames, parseCount, rowTableName } from './size-cells';
 
 const messages = {
@@ -27,7 +27,7 @@ const sumWord =
 const tolerance = 2e-5;
 
 interface Entry {
-  readonly row: Row;
+  readonly row: TerminalRow;
   readonly schema: string | undefined;
   /** The values of `summedColumns`. A value is undefined if its cell is empty. */
   readonly counts: readonly (number | undefined)[];
@@ -36,7 +36,7 @@ interface Entry {
 }
 
 /** Returns the rows that are tables, and warnings that name the other rows. */
-export function withoutSums(rows: readonly Row[]): { rows: Row[]; warnings: Message[] } {
+export function withoutSums(rows: readonly TerminalRow[]): { rows: TerminalRow[]; warnings: Message[] } {
   const entries = rows.map(entryOf);
   const ordinaryEntries = entries.filter(({ isNamedLikeTotal }) => !isNamedLikeTotal);
   const ordinarilyNamedSums = sumsWithOrdinaryName(ordinaryEntries);
@@ -71,7 +71,7 @@ export function withoutSums(rows: readonly Row[]): { rows: Row[]; warnings: Mess
   };
 }
 
-function entryOf(row: Row): Entry {
+function entryOf(row: TerminalRow): Entry {
   const [schema, name] = [cellOf(row, 'table_schema'), cellOf(row, 'table_name')];
   const counts = summedColumns.map((column) => parseCount(cellOf(row, column)));
   return {

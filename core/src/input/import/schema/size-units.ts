@@ -5,7 +5,7 @@
 
 import { type Message, message, tr } from '../../../base/messages/message';
 import { cellOf } from '../tables/table';
-import type { Row } from '../terminal/block';
+import type { TerminalRow } from '../terminal/block';
 import { isCompressed, parseCount, rowTableName } from './size-cells';
 
 const messages = {
@@ -28,12 +28,12 @@ const minCheckedRows = 1000;
 export interface UnitFault {
   /** True if most tables have fewer bytes than rows, which stale statistics cannot explain. */
   readonly isCertain: boolean;
-  readonly row: Row;
+  readonly row: TerminalRow;
   readonly problem: Message;
 }
 
 /** Reports the largest table that has too few bytes for its rows. Compressed tables are skipped. */
-export function checkUnits(rows: readonly Row[]): UnitFault | undefined {
+export function checkUnits(rows: readonly TerminalRow[]): UnitFault | undefined {
   const tables = rows
     .filter((row) => !isCompressed(row))
     .map((row) => {

@@ -1,9 +1,9 @@
 /** Reads table sizes from the rows of information_schema.TABLES in MySQL, MariaDB or TiDB. */
 
 import { type Message, message, tr } from '../../../base/messages/message';
-import type { ImportedTable, ImportResult } from '../inventory';
+import type { ImportedTable, InventoryResult } from '../inventory';
 import { cellOf } from '../tables/table';
-import type { Row } from '../terminal/block';
+import type { TerminalRow } from '../terminal/block';
 import { isSystemSchema } from './catalogue';
 import { abbreviateNames, isCompressed, parseCount, rowTableName } from './size-cells';
 import { withoutSums } from './size-sums';
@@ -30,7 +30,7 @@ const keyColumns = ['tidb_pk_type', 'tidb_row_id_sharding_info'];
  * Reads the table sizes, skipping views, system schemas and totals. The column names must be in lower case. Returns
  * undefined if the rows are not from TABLES. An error has the number of the bad row as its `line`.
  */
-export function readTableSizes(rows: readonly Row[]): ImportResult {
+export function readTableSizes(rows: readonly TerminalRow[]): InventoryResult {
   const [first] = rows;
   if (!first?.has('table_name') || ![...countColumns, ...keyColumns].some((column) => first.has(column)))
     return undefined;
@@ -99,7 +99,7 @@ export function readTableSizes(rows: readonly Row[]): ImportResult {
  * Returns whether a row is a user's table. MariaDB calls some tables SYSTEM VERSIONED. If the column TABLE_TYPE is
  * missing, a row without any figures is taken for a view.
  */
-function holdsData(row: Row): boolean {
+function holdsData(row: TerminalRow): boolean {
   if (isSystemSchema(cellOf(row, 'table_schema'))) return false;
   const type = cellOf(row, 'table_type');
   if (type !== undefined) return /^(?:BASE TABLE|SYSTEM VERSIONED)$/i.test(type);
@@ -110,7 +110,7 @@ function holdsData(row: Row): boolean {
  * Returns which engine counted the bytes. The column ENGINE does not help, because TiDB also reports InnoDB there. TiDB
  * is recognized by its `tidb_…` columns or by its lengths: InnoDB counts whole pages, and TiDB does not.
  */
-function countingEngineOf(rows: readonly Row[]): 'innodb' | 'tidb' {
+function countingEngineOf(rows: readonly TerminalRow[]): 'innodb' | 'tidb' {
   if ([...(rows[0]?.keys() ?? [])].some((column) => column.startsWith('tidb_'))) return 'tidb';
   const lengths = rows.flatMap((row) => {
     const text = cellOf(row, 'data_length') ?? '';
@@ -120,7 +120,7 @@ function countingEngineOf(rows: readonly Row[]): 'innodb' | 'tidb' {
   return wholePageLengths.length * 2 < lengths.length ? 'tidb' : 'innodb';
 }
 
-function primaryKeyOf(row: Row): Pick<ImportedTable, 'primary' | 'clustered'> {
+function primaryKeyOf(row: TerminalRow): Pick<ImportedTable, 'primary' | 'clustered'> {
   const sharding = cellOf(row, 'tidb_row_id_sharding_info') ?? '';
   if (sharding.startsWith('PK_AUTO_RANDOM_BITS')) return { primary: 'auto_random', clustered: true };
   if (/^SHARD_BITS=[1-9]/.test(sharding)) return { primary: 'shard_row_id', clustered: false };
@@ -129,7 +129,7 @@ function primaryKeyOf(row: Row): Pick<ImportedTable, 'primary' | 'clustered'> {
   return sharding.includes('PK_IS_HANDLE') ? { clustered: true } : {};
 }
 
-function policyOf(row: Row): Pick<ImportedTable, 'policy'> {
+function policyOf(row: TerminalRow): Pick<ImportedTable, 'policy'> {
   const policy = cellOf(row, 'tidb_placement_policy_name');
   return policy === undefined ? {} : { policy };
 }

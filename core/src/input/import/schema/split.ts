@@ -7,7 +7,7 @@ import { endOfQuoted, matchLength, tokensOf } from '../../formats/sql/tokens';
 import { sqlPrompt } from '../terminal/lines';
 import { foreignLineStart, type ParsedStatement, readTerms } from './terms';
 
-export type Piece = { readonly from: number; readonly to: number } & (
+export type SqlPiece = { readonly from: number; readonly to: number } & (
   | {
       /** A statement about tables, indexes, views, databases or placement. */
       readonly kind: 'schema';
@@ -44,7 +44,7 @@ const cellStart =
  * Yields the pieces of a text, and never throws. For a schema statement, `read` is the parsed form. An unterminated
  * schema statement takes the rest of the text, and its `read` is undefined.
  */
-export function* piecesOf(text: string): Generator<Piece> {
+export function* piecesOf(text: string): Generator<SqlPiece> {
   let delimiter = ';';
   let lineEnd = -1;
   for (let from = 0; from < text.length; ) {
@@ -57,7 +57,7 @@ export function* piecesOf(text: string): Generator<Piece> {
     const line = text.slice(from, Math.min(lineEnd, from + 400));
     const newDelimiter = /^DELIMITER +(\S{1,15})/i.exec(line)?.[1];
     delimiter = newDelimiter ?? delimiter;
-    const piece: Piece =
+    const piece: SqlPiece =
       newDelimiter === undefined
         ? pieceAt({ text, from, line, lineEnd, delimiter })
         : { kind: 'other', from, to: lineEnd };
@@ -75,7 +75,7 @@ interface Position {
   readonly delimiter: string;
 }
 
-function pieceAt(position: Position): Piece {
+function pieceAt(position: Position): SqlPiece {
   const { text, from, line, lineEnd, delimiter } = position;
   if (/^(?:--|#)/.test(line)) return { kind: 'comment', from, to: lineEnd };
   if (line.startsWith('/*')) return { kind: 'comment', from, to: endOf('*/', text, from + 2) + 2 };
@@ -108,7 +108,7 @@ function pieceAt(position: Position): Piece {
   return pieceFromCell(unescaped(text.slice(start, to - 1).replaceAll('""', '"')), start, to);
 }
 
-function pieceFromCell(statement: string, from: number, to: number): Piece {
+function pieceFromCell(statement: string, from: number, to: number): SqlPiece {
   const read = readTerms(statement, 0);
   return { kind: 'schema', from, to, read };
 }

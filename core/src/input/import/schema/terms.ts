@@ -3,17 +3,17 @@
 import { readLiteral } from '../../formats/sql/literal';
 import { tokenFrom } from '../../formats/sql/tokens';
 
-export interface Term {
+export interface SqlTerm {
   /** A word, number or symbol in upper case. Empty for a quoted term, so that it never matches a keyword. */
   readonly word: string;
   /** The term as written, with its quotes. */
   readonly text: string;
   /** For `(`, the terms up to the matching `)`. */
-  readonly inner?: readonly Term[];
+  readonly inner?: readonly SqlTerm[];
 }
 
 export interface ParsedStatement {
-  readonly terms: readonly Term[];
+  readonly terms: readonly SqlTerm[];
   /** The offset after the statement and its delimiter. */
   readonly end: number;
   readonly hasDelimiter: boolean;
@@ -44,8 +44,8 @@ const plainAttributes =
  * parenthesis or a quote is never closed.
  */
 export function readTerms(text: string, from: number, delimiter = ';'): ParsedStatement | undefined {
-  const topLevel: Term[] = [];
-  const enclosingLists: Term[][] = [];
+  const topLevel: SqlTerm[] = [];
+  const enclosingLists: SqlTerm[][] = [];
   let terms = topLevel;
   let previousWord = '';
   let end = from;
@@ -86,7 +86,7 @@ export function readTerms(text: string, from: number, delimiter = ';'): ParsedSt
     end = token.to;
     previousWord = word;
     if (word === '(') {
-      const inner: Term[] = [];
+      const inner: SqlTerm[] = [];
       terms.push({ word, text: source, inner });
       enclosingLists.push(terms);
       terms = inner;
@@ -102,7 +102,7 @@ export function readTerms(text: string, from: number, delimiter = ';'): ParsedSt
 }
 
 /** Returns whether the terms before a `(` are `CREATE TABLE name`, so that the parentheses list the columns. */
-function isTableHead(terms: readonly Term[]): boolean {
+function isTableHead(terms: readonly SqlTerm[]): boolean {
   return (
     terms.some(({ word }) => word === 'TABLE') &&
     !terms.some(({ word }) => word === 'SELECT' || word === 'AS')
@@ -110,7 +110,7 @@ function isTableHead(terms: readonly Term[]): boolean {
 }
 
 /** Returns a term's name without its quotes. */
-export function unquotedName(term: Term | undefined): string {
+export function unquotedName(term: SqlTerm | undefined): string {
   if (term === undefined) return '';
   const { word, text } = term;
   if (word !== '') return text;
@@ -118,8 +118,8 @@ export function unquotedName(term: Term | undefined): string {
   return /[\\`"']/.test(unquoted) ? readLiteral({ path: '', text, start: 0 }, 0, text.length).text : unquoted;
 }
 
-export function splitAtCommas(terms: readonly Term[]): Term[][] {
-  const items: Term[][] = [];
+export function splitAtCommas(terms: readonly SqlTerm[]): SqlTerm[][] {
+  const items: SqlTerm[][] = [];
   let from = 0;
   for (let index = 0; index <= terms.length; index++) {
     if (index < terms.length && terms[index]?.word !== ',') continue;
@@ -130,10 +130,10 @@ export function splitAtCommas(terms: readonly Term[]): Term[][] {
 }
 
 /** Reads terms from left to right. */
-export class Cursor {
+export class TermReader {
   private position = 0;
 
-  constructor(private readonly terms: readonly Term[]) {}
+  constructor(private readonly terms: readonly SqlTerm[]) {}
 
   /**
    * Returns the next keyword without consuming it, after skipping `ahead` terms. Returns '' for a quoted name or at the
@@ -155,7 +155,7 @@ export class Cursor {
     return words.includes(this.word()) ? this.next()?.word : undefined;
   }
 
-  next(): Term | undefined {
+  next(): SqlTerm | undefined {
     return this.terms[this.position++];
   }
 
@@ -163,7 +163,7 @@ export class Cursor {
     return unquotedName(this.next());
   }
 
-  rest(): readonly Term[] {
+  rest(): readonly SqlTerm[] {
     return this.terms.slice(this.position);
   }
 }

@@ -2,10 +2,10 @@
 
 import { message } from '../../../base/messages/message';
 import { brokenBlock, type OutputBlock, type PastePosition, rowOf } from '../terminal/block';
-import { isPrompt, type Line, nextNonBlank } from '../terminal/lines';
+import { isPrompt, nextNonBlank, type TerminalLine } from '../terminal/lines';
 import { messages } from '../terminal/messages';
 import { addStray, endOfNotes, isEllipsis, withStrayLines } from './stray';
-import { isBorder, isFreeText, type ReaderFor, rowsInSet, type Table, valueColumnOf } from './table';
+import { isBorder, isFreeText, type PastedTable, type ReaderFor, rowsInSet, valueColumnOf } from './table';
 
 /** The maximum number of parts that a row is split into. It keeps one huge line from filling the memory. */
 const maxRowParts = 100_000;
@@ -34,7 +34,7 @@ export function readBox(
     return brokenBlock(lines, headerBorderIndex, message(messages.truncatedTable));
 
   const mayHaveLineBreaks = columns.some(isFreeText) || valueColumnOf(columns) !== undefined;
-  const rows: Table['rows'][number][] = [];
+  const rows: PastedTable['rows'][number][] = [];
   let index = nextNonBlank(lines, headerBorderIndex + 1);
   // Stray lines are other text between the rows, such as a warning from the client.
   const strayLineNumbers: number[] = [];
@@ -75,7 +75,7 @@ export function readBox(
 }
 
 /** Returns the index of the line after a table with unknown columns, whose header is in line `from`. */
-function endOfUnknownTable(lines: readonly Line[], from: number): number {
+function endOfUnknownTable(lines: readonly TerminalLine[], from: number): number {
   let borders = 0;
   for (let index = from; index < lines.length; index++) {
     const text = lines[index]?.text ?? '';
@@ -89,7 +89,7 @@ function endOfUnknownTable(lines: readonly Line[], from: number): number {
  * Returns the index after a row's last line. A cell may have line breaks, so a row can span several lines. It ends
  * before a border or a prompt, or where a line ends in `|` and the next line starts a row.
  */
-function endOfRow(lines: readonly Line[], from: number, columns: readonly string[]): number {
+function endOfRow(lines: readonly TerminalLine[], from: number, columns: readonly string[]): number {
   const isWholeRowAt = (index: number) => isWholeRow(lines[index]?.text.trimEnd() ?? '', columns);
   for (let index = from; index < lines.length; index++) {
     // A complete row follows before this row has ended. So this row is broken, and only its first line counts.

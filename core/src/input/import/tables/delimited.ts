@@ -12,18 +12,18 @@ import {
   rowOf,
   warnIfUnterminated,
 } from '../terminal/block';
-import { isBlank, isPrompt, type Line, nextNonBlank } from '../terminal/lines';
+import { isBlank, isPrompt, nextNonBlank, type TerminalLine } from '../terminal/lines';
 import { messages } from '../terminal/messages';
-import { type DelimitedRecord, type Layout, recordAt, splitCells } from './records';
+import { type DelimitedRecord, type RecordLayout, recordAt, splitCells } from './records';
 import { RowShape } from './row-shape';
 import { addStray, isOtherOutput, withStrayLines } from './stray';
 import {
   isFreeText,
   isRule,
   isTextVariable,
+  type PastedTable,
   type ReaderFor,
   rowsInSet,
-  type Table,
   valueColumnOf,
 } from './table';
 
@@ -33,8 +33,8 @@ const maxHeaderLength = 16_384;
 
 /** The state of reading one table. */
 interface TableContext {
-  readonly lines: readonly Line[];
-  readonly layout: Layout;
+  readonly lines: readonly TerminalLine[];
+  readonly layout: RecordLayout;
   /** What the rows so far look like: their width, and the columns that hold figures, such as numbers or addresses. */
   readonly shape: RowShape;
   /** Returns whether a line is the header of a table that the import can read. */
@@ -59,7 +59,7 @@ export function readDelimited(
   const isKnownHeader = (index: number) => readerFor(headerAt(lines, index)?.columns ?? []) !== undefined;
   const shape = new RowShape(layout);
   const context = { lines, layout, shape, isKnownHeader };
-  const rows: Table['rows'][number][] = [];
+  const rows: PastedTable['rows'][number][] = [];
   const strayLineNumbers: number[] = [];
   // Set if more rows follow after the output of another command: the line number of the first such row.
   let detachedRowsLine: number | undefined;
@@ -116,7 +116,7 @@ export function readDelimited(
   return endsInBar || isFreeText(columns.at(-1)) ? block : warnIfUnterminated(lines, block);
 }
 
-function headerAt(lines: readonly Line[], index: number): Layout | undefined {
+function headerAt(lines: readonly TerminalLine[], index: number): RecordLayout | undefined {
   const text = lines[index]?.text ?? '';
   const delimiter = text.length > maxHeaderLength ? undefined : headerStart.exec(text)?.[1];
   if (delimiter !== '\t' && delimiter !== ',' && delimiter !== ';' && delimiter !== '|') return undefined;

@@ -5,12 +5,12 @@
  */
 
 import { dsvFormat } from 'd3-dsv';
-import { isPrompt, type Line } from '../terminal/lines';
+import { isPrompt, type TerminalLine } from '../terminal/lines';
 import { isFreeText } from './table';
 
 export type Delimiter = '\t' | ',' | ';' | '|';
 
-export interface Layout {
+export interface RecordLayout {
   readonly delimiter: Delimiter;
   /** The column names in lower case. A column without a name is empty. */
   readonly columns: readonly string[];
@@ -62,7 +62,11 @@ export function splitCsv(text: string, delimiter: CsvDelimiter, clean: (cell: st
 }
 
 /** Returns the record that begins at a line, or undefined if a CSV quote does not close at the end of a cell. */
-export function recordAt(lines: readonly Line[], from: number, layout: Layout): DelimitedRecord | undefined {
+export function recordAt(
+  lines: readonly TerminalLine[],
+  from: number,
+  layout: RecordLayout,
+): DelimitedRecord | undefined {
   const { delimiter } = layout;
   const text = lines[from]?.text ?? '';
   if (delimiter === '|') return { cells: splitCells(text, delimiter), end: from + 1 };
@@ -134,7 +138,7 @@ function quotingOf(text: string, delimiter: CsvDelimiter): 'none' | 'closed' | '
 }
 
 function quotedRecord(
-  lines: readonly Line[],
+  lines: readonly TerminalLine[],
   from: number,
   delimiter: CsvDelimiter,
 ): DelimitedRecord | undefined {
@@ -149,7 +153,7 @@ function quotedRecord(
 }
 
 /** Reads a record of `mysql -B --raw`, which does not escape the line breaks and tabs in a comment or a statement. */
-function rawRecord(lines: readonly Line[], from: number, { columns }: Layout): DelimitedRecord {
+function rawRecord(lines: readonly TerminalLine[], from: number, { columns }: RecordLayout): DelimitedRecord {
   const textAt = (index: number) => lines[index]?.text ?? '';
   const freeTextColumn = columns.findIndex(isFreeText);
   let end = from + 1;
@@ -182,7 +186,7 @@ function rawRecord(lines: readonly Line[], from: number, { columns }: Layout): D
   };
 }
 
-function joined(lines: readonly Line[], from: number, end: number): string {
+function joined(lines: readonly TerminalLine[], from: number, end: number): string {
   return lines
     .slice(from, end)
     .map(({ text }) => text)

@@ -1,7 +1,7 @@
 /** Learns the shape of a delimited table's rows, to distinguish rows from headings and other output. */
 
 import { isBlank } from '../terminal/lines';
-import { type Layout, splitCells } from './records';
+import { type RecordLayout, splitCells } from './records';
 import { isEllipsis } from './stray';
 
 /** Matches a warning or a comment that an SQL client prints between rows. */
@@ -20,7 +20,7 @@ export class RowShape {
   /** True if the rows end in a delimiter that the header lacks. The first row decides. */
   private hasTrailingDelimiter: boolean | undefined;
 
-  constructor(private readonly layout: Layout) {
+  constructor(private readonly layout: RecordLayout) {
     this.namedColumnCount = layout.columns.findLastIndex((name) => name !== '') + 1;
   }
 

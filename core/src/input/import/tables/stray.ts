@@ -1,8 +1,8 @@
 /** Handles stray lines between the rows of a table, such as headings and the client's warnings. */
 
 import { message, tr } from '../../../base/messages/message';
-import type { ImportResult } from '../inventory';
-import { isBlank, isPrompt, type Line } from '../terminal/lines';
+import type { InventoryResult } from '../inventory';
+import { isBlank, isPrompt, type TerminalLine } from '../terminal/lines';
 import { rowsInSet } from './table';
 
 const messages = {
@@ -33,7 +33,7 @@ export function isEllipsis(text: string): boolean {
  * a note: a line of the table, other output, or an ellipsis.
  */
 export function endOfNotes(
-  lines: readonly Line[],
+  lines: readonly TerminalLine[],
   from: number,
   belongsToTable: (text: string) => boolean,
 ): number {
@@ -44,7 +44,7 @@ export function endOfNotes(
 }
 
 /** Appends the numbers of the non-blank lines to `strayLineNumbers`. */
-export function addStray(strayLineNumbers: number[], lines: readonly Line[]): void {
+export function addStray(strayLineNumbers: number[], lines: readonly TerminalLine[]): void {
   for (const { text, number } of lines) if (!isBlank(text)) strayLineNumbers.push(number);
 }
 
@@ -53,10 +53,10 @@ export function addStray(strayLineNumbers: number[], lines: readonly Line[]): vo
  * their header. Those rows begin in line `detachedRowsLine`.
  */
 export function withStrayLines(
-  result: ImportResult,
+  result: InventoryResult,
   strayLineNumbers: readonly number[],
   detachedRowsLine?: number,
-): ImportResult {
+): InventoryResult {
   const [line, secondLine] = strayLineNumbers;
   const lines =
     strayLineNumbers.slice(0, maxListedLines).join(', ') +

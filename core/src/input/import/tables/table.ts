@@ -1,20 +1,20 @@
 /** Defines the result of an SQL query, independent of the format in which a client printed it. */
 
-import type { ImportResult } from '../inventory';
-import type { Row } from '../terminal/block';
+import type { InventoryResult } from '../inventory';
+import type { TerminalRow } from '../terminal/block';
 
-export interface Table {
+export interface PastedTable {
   /** The column names in lower case. */
   readonly columns: readonly string[];
   /** Each row has its cells by column name, and its line number in the pasted text. */
-  readonly rows: readonly { readonly cells: Row; readonly line: number }[];
+  readonly rows: readonly { readonly cells: TerminalRow; readonly line: number }[];
 }
 
 /**
  * Picks the reader for a table by its column names. A reader extracts the facts to import from the table. Returns
  * undefined if no reader knows these columns.
  */
-export type ReaderFor = (columns: readonly string[]) => ((table: Table) => ImportResult) | undefined;
+export type ReaderFor = (columns: readonly string[]) => ((table: PastedTable) => InventoryResult) | undefined;
 
 /** Returns whether a column holds free text, which may contain `|` and line breaks. */
 export function isFreeText(column: string | undefined): boolean {
@@ -29,7 +29,7 @@ export function valueColumnOf(columns: readonly string[]): string | undefined {
 }
 
 /** Returns whether a row is a variable whose value is text. Such a value may have line breaks, as a public key does. */
-export function isTextVariable(cells: Row | undefined): boolean {
+export function isTextVariable(cells: TerminalRow | undefined): boolean {
   const column = valueColumnOf([...(cells?.keys() ?? [])]);
   return column !== undefined && /^(?![\d.]*$)/.test(cells?.get(column) ?? '');
 }
@@ -55,7 +55,7 @@ export function isNull(text: string): boolean {
 }
 
 /** Returns a cell's value, or undefined if it is missing, empty or NULL. */
-export function cellOf(cells: Row, column: string): string | undefined {
+export function cellOf(cells: TerminalRow, column: string): string | undefined {
   const value = cells.get(column)?.trim();
   return value === undefined || isNull(value) ? undefined : value;
 }
@@ -66,7 +66,11 @@ export type DecimalMark = '.' | ',';
  * Returns a cell's number, or undefined if it has none. Also accepts spreadsheet formats such as `12,000`, `1.234,5`
  * and `3,3471E+11`. `decimalMark` decides only what could be read in two ways, such as `1.250`.
  */
-export function numberOf(cells: Row, column: string, decimalMark: DecimalMark = '.'): number | undefined {
+export function numberOf(
+  cells: TerminalRow,
+  column: string,
+  decimalMark: DecimalMark = '.',
+): number | undefined {
   const text = cellOf(cells, column) ?? '';
   const [, whole = '', mark, fraction] =
     /^([1-9]\d{0,2}([,.'\s])\d{3}(?:\2\d{3})*)(?:(?!\2)[.,](\d+))?$/.exec(text) ?? [];

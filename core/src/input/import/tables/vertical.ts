@@ -5,7 +5,7 @@
 
 import { message } from '../../../base/messages/message';
 import { brokenBlock, type OutputBlock, type PastePosition, warnIfUnterminated } from '../terminal/block';
-import { isBlank, isPrompt, type Line, nextNonBlank, sqlPrompt } from '../terminal/lines';
+import { isBlank, isPrompt, nextNonBlank, sqlPrompt, type TerminalLine } from '../terminal/lines';
 import { messages } from '../terminal/messages';
 import { addStray, endOfNotes, withStrayLines } from './stray';
 import { isBorder, isFreeText, isTextVariable, type ReaderFor, rowsInSet } from './table';
@@ -14,7 +14,7 @@ const fieldLine = /^ *(\w+|Create \w+):(?: (.*))?$/;
 const mycliFieldLine = /^(\w+|Create \w+) +\|(?: (.*))?$/;
 
 /** Returns the number in a row's heading, such as `*** 2. row ***` or `***[ 2. row ]***`, or undefined for any other line. */
-function rowNumber(line: Line | undefined): number | undefined {
+function rowNumber(line: TerminalLine | undefined): number | undefined {
   const number = /^\*{3,}\[? (\d+)\. row \]?\*+\s*$/.exec(line?.text ?? '')?.[1];
   return number === undefined ? undefined : Number(number);
 }
@@ -73,7 +73,7 @@ export function readVertical(
 
 /** Reads the fields of one row, and returns them with the index of the line after it. Appends to `strayLineNumbers`. */
 function readRow(
-  lines: readonly Line[],
+  lines: readonly TerminalLine[],
   from: number,
   strayLineNumbers: number[],
 ): { cells: Map<string, string>; end: number } {

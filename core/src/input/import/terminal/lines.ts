@@ -2,7 +2,7 @@
 
 import { undecorated } from './decorations';
 
-export interface Line {
+export interface TerminalLine {
   readonly text: string;
   /** The line number in the pasted text, counted from 1. */
   readonly number: number;
@@ -16,7 +16,7 @@ const escapes =
 const pager = /^(?:--More--(?:\(\d+%\))?|\(END\)|:|lines \d+-\d+\S*(?: \S+)?)\s*$/;
 
 /** Returns the cleaned lines of a text. A text that ends in a line break has an empty last line. */
-export function linesOf(pasted: string): Line[] {
+export function linesOf(pasted: string): TerminalLine[] {
   const plain = pasted.replace(escapes, '').replaceAll('\uFEFF', '').replaceAll('\u00A0', ' ');
   // A terminal shows what was written after the last carriage return.
   const shown = plain
@@ -44,7 +44,7 @@ export function isBlank(text: string): boolean {
 }
 
 /** Returns the index of the first non-blank line at or after `from`, or the number of lines if there is none. */
-export function nextNonBlank(lines: readonly Line[], from: number): number {
+export function nextNonBlank(lines: readonly TerminalLine[], from: number): number {
   let index = from;
   while (index < lines.length && isBlank(lines[index]?.text ?? '')) index++;
   return index;

@@ -1,7 +1,7 @@
 /** Limits the number of lines of a pasted text, because splitting a huge text could fill the memory. */
 
 import { message, tr } from '../../../base/messages/message';
-import type { ImportResult } from '../inventory';
+import type { InventoryResult } from '../inventory';
 import { importProblem } from './block';
 
 const tooManyLines = tr(
@@ -18,7 +18,7 @@ const headLength = 256 * 1024;
  * Returns `read(text)`. For a long text, it first tries `read` on the start alone, and returns undefined if that is not
  * recognized. A recognized text above `maxLines` gives a problem.
  */
-export function withinLineLimit(text: string, read: (text: string) => ImportResult): ImportResult {
+export function withinLineLimit(text: string, read: (text: string) => InventoryResult): InventoryResult {
   if (!hasMoreLines(text, longTextLines)) return read(text);
   if (read(text.slice(0, headLength)) === undefined) return undefined;
   return hasMoreLines(text, maxLines)

@@ -2,7 +2,7 @@
 
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Inventory } from '../inventory';
-import type { Line } from './lines';
+import type { TerminalLine } from './lines';
 
 const messages = {
   numbered: tr(
@@ -26,7 +26,10 @@ const hostOf = (address: string) => address.slice(0, address.lastIndexOf(':'));
  * Gives different addresses to stores that a mask has made equal. Stores with the same port are on different machines.
  * If a masked host has several ports, nothing tells which stores share a machine, and its addresses stay equal.
  */
-export function withDistinctStores(lines: readonly Line[]): { lines: readonly Line[]; warnings: Message[] } {
+export function withDistinctStores(lines: readonly TerminalLine[]): {
+  lines: readonly TerminalLine[];
+  warnings: Message[];
+} {
   const text = lines.length > maxLines ? '' : lines.map((line) => line.text).join('\n');
   const idsByAddress = new Map<string, Set<string>>();
   for (const [, id = '', address = ''] of text.matchAll(storeAddress))

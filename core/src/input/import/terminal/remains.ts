@@ -1,7 +1,7 @@
 /** Names what is wrong with pasted text that no reader took: it is an error, output without its beginning, or a table in an unknown layout. */
 
 import { type Message, message, tr } from '../../../base/messages/message';
-import type { Line } from './lines';
+import type { TerminalLine } from './lines';
 
 const messages = {
   unreachable: tr(
@@ -37,7 +37,7 @@ const embedding = /^apiVersion:|(?:[:-] [|>][-+\d]*|[=(] ?(?:[{[]|`\{?|"""\{?))\
 /** The most lines from the name of a column to the end of the first row. HTML has each cell on its own line. */
 const linesOfFirstRow = 50;
 
-function hasStore(lines: readonly Line[]): boolean {
+function hasStore(lines: readonly TerminalLine[]): boolean {
   return [storeAddress, storeState].every((pattern) => lines.some(({ text }) => pattern.test(text)));
 }
 
@@ -45,7 +45,7 @@ function hasStore(lines: readonly Line[]): boolean {
  * Returns the first fault in `unreadLines`, which belong to no output that was read. If there `isOtherOutput`, an error
  * counts only if a server was not reached, because sessions often have mistyped commands.
  */
-export function faultIn(unreadLines: readonly Line[], isOtherOutput: boolean): Message | undefined {
+export function faultIn(unreadLines: readonly TerminalLine[], isOtherOutput: boolean): Message | undefined {
   for (const [index, { text: whole, number: line }] of unreadLines.entries()) {
     const text = whole.slice(0, 500);
     if (embedding.test(text)) return undefined;

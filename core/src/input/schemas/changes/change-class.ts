@@ -7,7 +7,7 @@
 import { cached } from '../../../base/collections/maps';
 
 /** Changes that take several steps in a fixed order. */
-export type Procedure = 'api-version' | 'encryption' | 'tls' | 'tiflash-bucket' | 'ticdc-architecture';
+export type ChangeProcedure = 'api-version' | 'encryption' | 'tls' | 'tiflash-bucket' | 'ticdc-architecture';
 
 /** The reason why a value can never change. */
 export type ImmutabilityReason =
@@ -27,21 +27,21 @@ export type ImmutabilityReason =
 /** How a value can be changed. `source` names the evidence: a function in the program's code, or a page of its manual. */
 export type ChangeClass =
   | { readonly how: 'online' | 'restart'; readonly source: string }
-  | { readonly how: 'procedure'; readonly procedure: Procedure; readonly source: string }
+  | { readonly how: 'procedure'; readonly procedure: ChangeProcedure; readonly source: string }
   | { readonly how: 'never'; readonly because: ImmutabilityReason; readonly source: string };
 
 /**
  * A kind of change, such as raising the value. `first-set` sets a value that was empty, `replaced` swaps one value
  * for another, and `taken-out` removes the key from the file.
  */
-export type Direction = 'switched-on' | 'raised' | 'appended' | 'first-set' | 'replaced' | 'taken-out';
+export type ChangeDirection = 'switched-on' | 'raised' | 'appended' | 'first-set' | 'replaced' | 'taken-out';
 
 /** The files or names that must exist before a server starts with the new value. */
 export type RestartPrerequisite = 'certificates' | 'common-names';
 
 export type SettingClass = ChangeClass & {
   /** The one kind of change for which a restart is enough, whatever `how` says. */
-  readonly except?: Direction;
+  readonly except?: ChangeDirection;
   readonly needs?: RestartPrerequisite;
 };
 
@@ -56,11 +56,15 @@ export function restart(source: string, needs?: RestartPrerequisite): SettingCla
   return { how: 'restart', source, ...(needs && { needs }) };
 }
 
-export function procedure(name: Procedure, source: string, except?: Direction): SettingClass {
+export function procedure(name: ChangeProcedure, source: string, except?: ChangeDirection): SettingClass {
   return { how: 'procedure', procedure: name, source, ...(except && { except }) };
 }
 
-export function neverChanges(because: ImmutabilityReason, source: string, except?: Direction): SettingClass {
+export function neverChanges(
+  because: ImmutabilityReason,
+  source: string,
+  except?: ChangeDirection,
+): SettingClass {
   return { how: 'never', because, source, ...(except && { except }) };
 }
 

@@ -5,7 +5,13 @@
 
 import { parseReadableSize } from '../../../base/units/bytes';
 import { type ConfigComponent, type ConfigKey, configKey } from '../config/catalogue';
-import { type ChangeRows, type Direction, findChangeClass, restart, type SettingClass } from './change-class';
+import {
+  type ChangeDirection,
+  type ChangeRows,
+  findChangeClass,
+  restart,
+  type SettingClass,
+} from './change-class';
 import { pdRows, ticdcRows, tidbRows, tiproxyRows } from './server-settings';
 import { proxyRows, tiflashRows, tikvRows } from './storage-settings';
 
@@ -91,7 +97,7 @@ export function amountOf(text: string): number {
 
 /** Returns whether a change has this direction, or undefined if that depends on an unknown value. */
 export function matchesDirection(
-  direction: Direction,
+  direction: ChangeDirection,
   { before, after }: ChangedValues,
 ): boolean | undefined {
   const areBothKnown = before !== undefined && after !== undefined;

@@ -3,7 +3,7 @@
  * class.
  */
 
-import type { Field } from '../tiup/field';
+import type { TopologyField } from '../tiup/field';
 import {
   type ChangeClass,
   type ChangeRows,
@@ -45,7 +45,7 @@ const editableRows = (): ChangeRows<FieldClass> => [
  * Returns a field's class, or undefined for an editable field without a row. `section` is `global`, `tikv_servers`
  * and so on.
  */
-export function fieldClass(section: string, { name, mutability }: Field): FieldClass | undefined {
+export function fieldClass(section: string, { name, mutability }: TopologyField): FieldClass | undefined {
   if (section.startsWith('component_')) return { how: 'upgrade', source: 'TiUP: Manager.Upgrade' };
   if (name === 'enable_tls') return procedure('tls', 'TiUP: Manager.TLS');
   if (mutability !== 'immutable') return findChangeClass(editableRows(), name);

@@ -4,7 +4,7 @@
  */
 
 import { type Template, tr } from '../../../base/messages/message';
-import type { Direction, ImmutabilityReason, Procedure } from './change-class';
+import type { ChangeDirection, ChangeProcedure, ImmutabilityReason } from './change-class';
 import type { Hazard } from './hazards';
 
 /** The explanation of each reason why a setting can never change. */
@@ -20,7 +20,7 @@ export const immutabilityExplanations: Readonly<Record<ImmutabilityReason, Templ
 };
 
 /** The explanation of each change that takes several steps. */
-export const procedureExplanations: Readonly<Record<Procedure, Template>> = {
+export const procedureExplanations: Readonly<Record<ChangeProcedure, Template>> = {
   'api-version': tr(
     '{subject} decides how data is stored. It changes only on all stores together, and while they hold only TiDB’s data.',
   ),
@@ -39,7 +39,7 @@ export const procedureExplanations: Readonly<Record<Procedure, Template>> = {
 };
 
 /** The explanation of each exception, in which a restart is enough after all. */
-export const directionExplanations: Readonly<Record<Direction, Template>> = {
+export const directionExplanations: Readonly<Record<ChangeDirection, Template>> = {
   'switched-on': tr('A restart can switch it on.'),
   raised: tr('A restart can raise it.'),
   appended: tr('A restart can add directories at the end.'),

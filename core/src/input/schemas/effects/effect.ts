@@ -38,7 +38,7 @@ export interface Uncounted {
 }
 
 /** What a key bears on. It is inert if it has no counted and no uncounted aspect. */
-export interface Effect {
+export interface SettingEffect {
   readonly counted: readonly Aspect[];
   readonly uncounted?: Uncounted;
   /** The codes of the rules that report some of its values. An answer does not name such a value again. */
@@ -48,13 +48,13 @@ export interface Effect {
 }
 
 /** Rows of key patterns, as `change-class.ts` describes them. The first matching row wins. */
-export type EffectRows = ChangeRows<Effect>;
+export type EffectRows = ChangeRows<SettingEffect>;
 
 /** The row of a key that changes nothing that an answer is about, such as a port or the format of a log. */
-export const inert: Effect = { counted: [] };
+export const inert: SettingEffect = { counted: [] };
 
 /** Returns the row of a key whose effects a model counts. */
-export function counted(...aspects: Aspect[]): Effect {
+export function counted(...aspects: Aspect[]): SettingEffect {
   return { counted: aspects };
 }
 
@@ -63,8 +63,8 @@ export function uncounted(
   aspects: readonly Aspect[],
   isWorse: IsWorse,
   sentence: Template,
-  more: Partial<Omit<Effect, 'uncounted'>> = {},
-): Effect {
+  more: Partial<Omit<SettingEffect, 'uncounted'>> = {},
+): SettingEffect {
   return { counted: [], uncounted: { aspects, isWorse, sentence }, ...more };
 }
 

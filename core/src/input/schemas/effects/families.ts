@@ -1,11 +1,11 @@
 /** Holds the effects that the keys of several components share. */
 
 import { tr } from '../../../base/messages/message';
-import { type Effect, type IsWorse, never, oneOf, uncounted } from './effect';
+import { type IsWorse, never, oneOf, type SettingEffect, uncounted } from './effect';
 
-type Family = (isWorse: IsWorse) => Effect;
+type Family = (isWorse: IsWorse) => SettingEffect;
 
-export const logLevel = (): Effect =>
+export const logLevel = (): SettingEffect =>
   uncounted(
     ['disk'],
     oneOf('debug', 'trace'),
@@ -13,7 +13,7 @@ export const logLevel = (): Effect =>
     { rules: ['tikv/logs-on-data-disk'] },
   );
 
-export const logRetention = (): Effect =>
+export const logRetention = (): SettingEffect =>
   uncounted(['disk'], never, tr('It decides how much disk space the logs take.'));
 
 export const threads: Family = (isWorse) =>
@@ -23,7 +23,7 @@ export const threads: Family = (isWorse) =>
     tr('With too few threads, requests wait and throughput falls, even while other cores are idle.'),
   );
 
-export const backgroundWork = (): Effect =>
+export const backgroundWork = (): SettingEffect =>
   uncounted(['cpu'], never, tr('It changes how much CPU the server’s background work takes.'));
 
 export const queues: Family = (isWorse) =>
@@ -33,7 +33,7 @@ export const queues: Family = (isWorse) =>
     tr('It limits how many requests run or wait at once, so a low value throttles the throughput.'),
   );
 
-export const batches = (): Effect =>
+export const batches = (): SettingEffect =>
   uncounted(
     ['cpu', 'latency'],
     never,
@@ -55,7 +55,7 @@ export const memoryUse: Family = (isWorse) =>
 export const cacheSize: Family = (isWorse) =>
   uncounted(['memory'], isWorse, tr('A larger cache takes more memory, and a smaller one slows requests.'));
 
-export const goCollector = (): Effect =>
+export const goCollector = (): SettingEffect =>
   uncounted(
     ['memory', 'cpu'],
     never,
@@ -76,13 +76,13 @@ export const shutdown: Family = (isWorse) =>
     tr('It gives connections time to finish or move before a server stops, and lengthens each restart.'),
   );
 
-export const requestLimit = (): Effect =>
+export const requestLimit = (): SettingEffect =>
   uncounted(['availability'], never, tr('The server refuses a request that exceeds this limit.'));
 
-export const networkCompression = (): Effect =>
+export const networkCompression = (): SettingEffect =>
   uncounted(['traffic', 'cpu'], never, tr('Compression cuts the network traffic, and costs CPU.'));
 
-export const encryption = (): Effect =>
+export const encryption = (): SettingEffect =>
   uncounted(['cpu'], never, tr('Encryption of the stored data costs a few per cent of CPU.'));
 
 export const snapshots: Family = (isWorse) =>
@@ -92,7 +92,7 @@ export const snapshots: Family = (isWorse) =>
     tr('It limits how fast a store sends or receives snapshots, so it can slow a repair or a scale-out.'),
   );
 
-export const resourceControl = (): Effect =>
+export const resourceControl = (): SettingEffect =>
   uncounted(['latency'], never, tr('It decides which requests resource control throttles under load.'));
 
 export const forDevelopers: Family = (isWorse) =>
@@ -102,14 +102,14 @@ export const forDevelopers: Family = (isWorse) =>
     tr('It is meant for tests and repairs, and can stop the server or damage data.'),
   );
 
-export const statistics = (): Effect =>
+export const statistics = (): SettingEffect =>
   uncounted(
     ['memory', 'cpu'],
     never,
     tr('It changes how TiDB collects and loads statistics, which takes memory and CPU.'),
   );
 
-export const queryPlans = (): Effect =>
+export const queryPlans = (): SettingEffect =>
   uncounted(['cpu'], never, tr('It changes how queries are planned or run, and so the CPU that they take.'));
 
 export const diagnostics: Family = (isWorse) =>

@@ -5,7 +5,7 @@ import { tr } from '../../../base/messages/message';
 import { findChangeClass } from '../changes/change-class';
 import type { HazardOwner } from '../changes/hazards';
 import { systemVariable } from '../variables/catalogue';
-import { type Effect, type EffectRows, inert, never, uncounted } from './effect';
+import { type EffectRows, inert, never, type SettingEffect, uncounted } from './effect';
 import { operatorRows, tiupRows } from './fields';
 import { pdRows } from './pd';
 import { storageEngineKey, storageEngineRows } from './storage-engines';
@@ -38,7 +38,7 @@ const unratedSentence = tr('Regionwise does not know what this value changes.');
 const proxySentence = tr('It tunes how TiFlash receives its replicas, as it does for TiKV.');
 
 /** Returns the row of a key, or undefined if the key is unrated. */
-export function ratedEffect(owner: KeyOwner, key: string): Effect | undefined {
+export function ratedEffect(owner: KeyOwner, key: string): SettingEffect | undefined {
   const rows = effectRows[owner === 'tikv' && storageEngineKey.test(key) ? 'storage-engines' : owner];
   // TiDB ignores some of MySQL's variables.
   if (owner === 'variable' && systemVariable(key)?.isNoop) return inert;
@@ -53,7 +53,7 @@ export function ratedEffect(owner: KeyOwner, key: string): Effect | undefined {
 }
 
 /** Returns what a key bears on. An unrated key may bear on anything, so only a row can keep an answer silent about it. */
-export function effectOf(owner: KeyOwner, key: string): Effect {
+export function effectOf(owner: KeyOwner, key: string): SettingEffect {
   return (
     ratedEffect(owner, key) ??
     uncounted(['safety', 'availability', 'disk', 'memory', 'cpu', 'latency'], never, unratedSentence)

@@ -9,7 +9,7 @@ import type { CelRuleName } from './cel-rules';
 import { kinds, rows } from './generated/schemas';
 
 /** An OpenAPI schema of a value. Without `fields`, `values` and `items`, nested content is not validated. */
-export interface Schema {
+export interface OpenApiSchema {
   readonly type?: 'string' | 'boolean' | 'integer' | 'number' | 'object' | 'array' | 'int-or-string';
   /** The row index of the schema of each named field of an object. */
   readonly fields?: Readonly<Record<string, number>>;
@@ -41,15 +41,15 @@ export interface Schema {
   readonly rules?: readonly CelRuleName[];
 }
 
-const schemaCache = new Map<number, Schema>();
+const schemaCache = new Map<number, OpenApiSchema>();
 
-export function schemaRow(row: number): Schema {
+export function schemaRow(row: number): OpenApiSchema {
   // The cast is safe, because our own generator writes the table.
-  return cached(schemaCache, row, () => JSON.parse(rows[row] ?? '{}') as Schema);
+  return cached(schemaCache, row, () => JSON.parse(rows[row] ?? '{}') as OpenApiSchema);
 }
 
 /** Returns the schema of a kind, or undefined for kinds that do not describe a cluster. */
-export function schemaOf(apiVersion: string, kind: string): Schema | undefined {
+export function schemaOf(apiVersion: string, kind: string): OpenApiSchema | undefined {
   const row = kinds[`${apiVersion} ${kind}`];
   return row === undefined ? undefined : schemaRow(row);
 }

@@ -3,7 +3,7 @@
 import type { Role } from '../../../base/facts/roles';
 
 /** The type that TiUP decodes a field into. The last three are maps, or lists of maps, with their own fixed fields. */
-export type FieldType =
+export type TopologyFieldType =
   | 'string'
   | 'int'
   /** An integer from 1 to 65535. 0 and null mean the default. */
@@ -33,7 +33,7 @@ export type Mutability =
  * How TiUP derives a missing value that has no constant default. Below, `<prefix>-<main port>` stands for a name such
  * as `tikv-20160`.
  */
-export type Derivation =
+export type DerivedDefault =
   | 'global-ssh-port'
   /**
    * `global.listen_host`, or else `::` for an IPv6 host (one with a colon), or else `0.0.0.0`. TiUP derives it only
@@ -54,14 +54,14 @@ export type Derivation =
   | 'ng-port';
 
 /** A field of a section, of an instance or of a nested map with fixed fields. */
-export interface Field {
+export interface TopologyField {
   readonly name: string;
-  readonly type: FieldType;
+  readonly type: TopologyFieldType;
   readonly mutability: Mutability;
   readonly required?: true;
   /** The constant default value. */
   readonly fallback?: string | number | boolean;
-  readonly derived?: Derivation;
+  readonly derived?: DerivedDefault;
   /** The first TiUP version that has the field. Undefined if every version still in use has it. */
   readonly since?: string;
   /** True if the field is still accepted, but has no effect or has a newer name. */
@@ -88,11 +88,11 @@ export interface ServerSection {
   readonly configKey?: string;
   /** True if the component can run with `global.enable_tls`. */
   readonly tls: boolean;
-  readonly fields: readonly Field[];
+  readonly fields: readonly TopologyField[];
 }
 
 /** A top-level section that is a map, such as `global`, `monitored` or `server_configs`. */
 export interface MapSection {
   readonly name: string;
-  readonly fields: readonly Field[];
+  readonly fields: readonly TopologyField[];
 }

@@ -5,7 +5,7 @@
  * allows, refuses or does not check a change. The arguments are the name, the type, the first TiUP version with the
  * field (undefined for all versions), and options. The option `fallback` is the default value.
  */
-import type { Field, MapSection } from './field';
+import type { MapSection, TopologyField } from './field';
 import { editable, immutable, uncheckedField } from './rows';
 
 export const global: MapSection = {
@@ -123,7 +123,7 @@ export const componentSources: MapSection = {
 };
 
 /** The fields of `resource_control`, which are settings of the systemd unit. TiUP passes on any text. */
-export const resourceControl: readonly Field[] = [
+export const resourceControl: readonly TopologyField[] = [
   editable('memory_limit', 'string'),
   editable('cpu_quota', 'string'),
   editable('io_read_bandwidth_max', 'string'),
@@ -134,7 +134,7 @@ export const resourceControl: readonly Field[] = [
 ];
 
 /** The fields of Prometheus's `remote_config`. */
-export const remoteConfig: readonly Field[] = [
+export const remoteConfig: readonly TopologyField[] = [
   uncheckedField('remote_write', 'map-list', 'v1.4.0'),
   uncheckedField('remote_read', 'map-list', 'v1.4.0'),
 ];

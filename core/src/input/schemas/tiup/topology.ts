@@ -4,7 +4,7 @@
  * It also has the TiKV worker of v1.17, because that TiUP writes `tikv_worker: {}` for every cluster.
  */
 import type { Role } from '../../../base/facts/roles';
-import type { Field, MapSection, ServerSection } from './field';
+import type { MapSection, ServerSection, TopologyField } from './field';
 import {
   componentSources,
   componentVersions,
@@ -89,7 +89,7 @@ export const newerFields: readonly { section: string; field: string; since: stri
 
 /** The fields of the nested maps in a section, by the type of the field that holds such a map. */
 export const objectFields: Readonly<
-  Record<'resource-control' | 'remote-config' | 'external-alertmanagers', readonly Field[]>
+  Record<'resource-control' | 'remote-config' | 'external-alertmanagers', readonly TopologyField[]>
 > = {
   'resource-control': resourceControl,
   'remote-config': remoteConfig,

@@ -8,7 +8,7 @@ import { once } from '../../../base/collections/remembered';
 import { type Template, tr } from '../../../base/messages/message';
 import type { Instance } from '../../../input/cluster/cluster';
 import { placedFleetOf } from '../../capacity/assumed-domains';
-import type { Room } from '../../capacity/node-parts';
+import type { StoreNeed } from '../../capacity/node-parts';
 import { roomsOf } from '../../capacity/node-parts';
 import type { Description } from '../../description/describe';
 import { storeDisks, storedSizeOf } from '../../disks/account/store-disks';
@@ -20,10 +20,10 @@ import { type DiskPart, type Factor, formulaPart, grownPart, lazyBytes } from '.
 import { hasWorkload } from '../../sizing/subject';
 
 /**
- * A `Room` is the data that a store holds (`held`) and the data that a failure adds to it (`repair`). The unit is one
+ * A `StoreNeed` is the data that a store holds (`held`) and the data that a failure adds to it (`repair`). The unit is one
  * copy of all data.
  */
-const noRoom: Room = { held: 0, repair: 0 };
+const noRoom: StoreNeed = { held: 0, repair: 0 };
 
 /**
  * Returns a function that lists the parts of an instance in `month`. Equal instances share one list. The list is
@@ -37,7 +37,7 @@ export function diskPartsReader(
   const rooms = once(() => roomsOf(placedFleetOf(described), demand, month));
   const nonStorePartsOf = nonRegionPartsReader(described.demand, month);
   const storePartsCache = new Map<string, DiskPart[]>();
-  const roomOf = (id: string, component: 'tikv' | 'tiflash'): Room => {
+  const roomOf = (id: string, component: 'tikv' | 'tiflash'): StoreNeed => {
     const room = rooms().get(id) ?? noRoom;
     const disk = storeDisks(described).get(id);
     // The bytes that all stores of the component use together. `isCounted` means that they come from a dump of PD.
@@ -92,11 +92,16 @@ const formulas = {
  * Returns the parts of one store's disk: its share of the bytes of all copies, and its Raft log. Empty if the amount
  * of data is unknown.
  */
-function storeParts(demand: Demand, month: number, component: 'tikv' | 'tiflash', room: Room): DiskPart[] {
+function storeParts(
+  demand: Demand,
+  month: number,
+  component: 'tikv' | 'tiflash',
+  room: StoreNeed,
+): DiskPart[] {
   const work = diskWorkOf(demand, component);
   if (work === undefined) return [];
   const { all: totalFormula, data: dataFormula, old: oldVersionsFormula } = formulas[component];
-  const shareFactor = (roomKey: keyof Room, source: Template): Factor => ({
+  const shareFactor = (roomKey: keyof StoreNeed, source: Template): Factor => ({
     name: `${roomKey}_share`,
     title: titles[roomKey],
     value: room[roomKey] / work.copies,

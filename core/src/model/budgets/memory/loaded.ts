@@ -15,7 +15,7 @@ import type { Description } from '../../description/describe';
 import { componentOf } from '../../sizing/components';
 import { amountAfterGrowth } from '../../sizing/forecast/growing';
 import { givenValue } from '../../sizing/given';
-import { type End, lazyInterval } from '../../sizing/intervals';
+import { type IntervalEnd, lazyInterval } from '../../sizing/intervals';
 import { type MemoryLoad, memoryLoadsByComponent } from '../../sizing/memory/loads';
 import { type BudgetedProcess, type MemoryBudget, machineBudgets } from '../../sizing/memory/machines';
 import { type ProcessNeeds, underLoad } from '../../sizing/memory/process-needs';
@@ -119,7 +119,8 @@ function loadAdderOf(described: Description, loads: readonly MemoryLoad[], month
     const inputOf = (id: string) =>
       givenValue(
         lazyInterval(
-          (end: End) => multiplierOf(id) * amountAfterGrowth(countToday, growing[growsWith], month, end),
+          (end: IntervalEnd) =>
+            multiplierOf(id) * amountAfterGrowth(countToday, growing[growsWith], month, end),
         ),
         source,
       );

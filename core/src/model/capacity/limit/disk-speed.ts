@@ -2,7 +2,7 @@
 
 import { ordinarySsd } from '../../../base/facts/hardware';
 import { isSpeedAssumed } from '../../../input/cluster/apply-plan';
-import { type DiskSpeed, isTiKV } from '../../../input/cluster/cluster';
+import { isTiKV, type StatedDiskSpeed } from '../../../input/cluster/cluster';
 import type { Description } from '../../description/describe';
 import { diskSpeedWorks } from '../../sizing/demand';
 import { placedFleetOf } from '../assumed-domains';
@@ -27,7 +27,7 @@ export function speedNeedsOf(described: Description, month: number): SpeedNeed[]
     shapes,
     cluster: { instances },
   } = demand.subject;
-  const isAssumed = (key: keyof DiskSpeed) =>
+  const isAssumed = (key: keyof StatedDiskSpeed) =>
     instances.some((one) => isTiKV(one) && isSpeedAssumed(one.resources, key));
   // `demand.works` covers only the speeds that a file gives, and the limits of the machines. Judge the disks of unknown
   // speed as if they were ordinary SSDs.

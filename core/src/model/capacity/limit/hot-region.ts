@@ -7,7 +7,7 @@ import { sum } from '../../../base/collections/sum';
 import { monthMs } from '../../../base/units/print';
 import type { Values } from '../../../engines/formula/sheet';
 import type { Demand } from '../../sizing/demand';
-import type { End } from '../../sizing/intervals';
+import type { IntervalEnd } from '../../sizing/intervals';
 import { indexCount, indexEntryBytes } from '../../sizing/tables/bytes';
 import { hotTables } from '../../sizing/tables/hot-table';
 import type { SizedTable } from '../../sizing/tables/regions';
@@ -26,7 +26,7 @@ export interface HotRegion {
  * Returns one Region's maximum write rate in bytes per second, for key-value pairs of `entryBytes` each. Returns
  * infinity if the formulas have no ceiling.
  */
-export function regionCeiling(sheet: Values, entryBytes: number, end: End = 'mid'): number {
+export function regionCeiling(sheet: Values, entryBytes: number, end: IntervalEnd = 'mid'): number {
   const ceilingOf = (name: string) => sheet.value(name)?.[end] ?? Number.POSITIVE_INFINITY;
   return Math.min(ceilingOf('hot_region_bytes'), ceilingOf('hot_region_rows') * entryBytes);
 }

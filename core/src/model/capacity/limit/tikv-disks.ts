@@ -1,14 +1,14 @@
 /** Lists TiKV's disks with the data that each must have room for, so that an answer can say which of them set a limit. */
 
 import { sum } from '../../../base/collections/sum';
-import type { Fleet, Group } from '../fleet';
+import type { Fleet, FleetGroup } from '../fleet';
 import { maxSkewOf } from '../placed-copies';
 import { rowsOf } from '../pool-rows';
-import { type Situation, storesIn } from '../shares';
+import { type ServingGroups, storesIn } from '../shares';
 
 /** The disks of `count` TiKV stores that are alike. */
 export interface Disks {
-  readonly group: Group;
+  readonly group: FleetGroup;
   readonly count: number;
   /** The size of each store's disk, and the part of it that other files take. */
   readonly bytes: number;
@@ -28,7 +28,7 @@ export function replicasOn(disks: readonly Disks[]): number {
 }
 
 /** Returns the disks of known size among the serving machines. */
-export function disksIn(situation: Situation): Disks[] {
+export function disksIn(situation: ServingGroups): Disks[] {
   return rowsOf(situation, 'disk-space').flatMap(({ group, pool, users }) => {
     const stores = users.filter(({ component }) => component === 'tikv');
     if (stores.length === 0 || pool.capacity === undefined) return [];

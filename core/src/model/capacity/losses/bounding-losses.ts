@@ -7,7 +7,7 @@ import { cached, groupBy } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
 import { uniqueLabelValue } from '../../mean-shares/unique-label';
-import { type Fleet, type Group, type Process, pathOf } from '../fleet';
+import { type Fleet, type FleetGroup, type FleetProcess, pathOf } from '../fleet';
 import { storesIn } from '../shares';
 import { matchesLocation } from '../tolerance';
 
@@ -40,7 +40,7 @@ export function boundingLosses<Loss extends WeighedLoss>(losses: readonly Loss[]
 }
 
 /** Returns the disk space of the TiKV stores among these processes, in bytes. */
-export function tikvBytesOf(processes: readonly Process[]): number {
+export function tikvBytesOf(processes: readonly FleetProcess[]): number {
   return sum(processes.map(({ component, diskWeight }) => (component === 'tikv' ? diskWeight : 0)));
 }
 
@@ -48,7 +48,12 @@ export function tikvBytesOf(processes: readonly Process[]): number {
  * Returns the kind of a loss of the processes `lost` on one machine of a group. `lostStores` is the number of all
  * TiKV stores that fail at the same time.
  */
-export function lossKindOf(fleet: Fleet, group: Group, lost: readonly Process[], lostStores: number): string {
+export function lossKindOf(
+  fleet: Fleet,
+  group: FleetGroup,
+  lost: readonly FleetProcess[],
+  lostStores: number,
+): string {
   const { application } = fleet.tolerance;
   // While no zone holds two copies of a Region, all stores of a zone share a repair, whatever their rack or machine is.
   const isZoneWide = lostStores < smallestZoneOf(fleet);
@@ -62,7 +67,7 @@ export function lossKindOf(fleet: Fleet, group: Group, lost: readonly Process[],
 }
 
 /** Returns a number that is equal for machines that differ at most in the sizes of TiKV's disks. */
-function sizelessKindOf(fleet: Fleet, { pools, processes }: Group): number {
+function sizelessKindOf(fleet: Fleet, { pools, processes }: FleetGroup): number {
   const isTikv = (user: number) =>
     processes.some(({ index, component }) => index === user && component === 'tikv');
   const text = JSON.stringify([

@@ -4,7 +4,7 @@ import { groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
 import type { CopyRule } from '../../mean-shares/copy-rule';
 import { placesTikvLearners } from '../copy-rules';
-import { type Fleet, type Group, storesMatching } from '../fleet';
+import { type Fleet, type FleetGroup, storesMatching } from '../fleet';
 import { domainPath } from '../tolerance';
 
 /**
@@ -15,7 +15,7 @@ import { domainPath } from '../tolerance';
 export function displacesVoters({ groups, rules, tolerance: { keys } }: Fleet): boolean {
   if (keys.length === 0 || !rules.some(placesTikvLearners)) return false;
   const domains = [...groupBy(groups, ({ location }) => domainPath(location, keys)).values()];
-  const storesFor = (domain: readonly Group[], ruleSet: readonly CopyRule[]) =>
+  const storesFor = (domain: readonly FleetGroup[], ruleSet: readonly CopyRule[]) =>
     sum(domain.map((group) => group.count * storesMatching(group, ruleSet, rules)));
   return rules.filter(placesTikvLearners).some((learners) => {
     const voters = rules.filter(

@@ -4,7 +4,7 @@ import { groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
 import type { CopyRule } from '../../mean-shares/copy-rule';
 import { isAssumedDomain } from '../assumed-domains';
-import type { Group, StoreWithCopies } from '../fleet';
+import type { FleetGroup, StoreWithCopies } from '../fleet';
 import { crowdedCopies, proportionalCopies } from '../placed-copies';
 import { isBeyond } from '../usage';
 
@@ -22,7 +22,7 @@ const holdsTikvData = ({ process: store, held }: StoreWithCopies) => store.compo
  * and hold less once PD gives that up. The result is undefined if the copies can stay apart.
  */
 export function overflowOf(
-  groups: readonly Group[],
+  groups: readonly FleetGroup[],
   rules: readonly CopyRule[],
   isTooFull: (store: StoreWithCopies) => boolean,
 ): Overflow | undefined {

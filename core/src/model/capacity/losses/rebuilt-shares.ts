@@ -7,8 +7,8 @@ import { cached } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
 import type { Work } from '../../sizing/work';
-import { diskPoolOf, type Process } from '../fleet';
-import type { Share, Situation } from '../shares';
+import { diskPoolOf, type FleetProcess } from '../fleet';
+import type { ServingGroups, Share } from '../shares';
 
 /** A load. For the disks, `amount` is the bytes of all copies, and `today` the same on the day of the figures. */
 interface StoredData {
@@ -33,10 +33,10 @@ const roundingError = 1e-9;
  * and takes none away for a repair. Source: tikv/pd pkg/schedule/filter, StorageThresholdFilter.
  */
 export function withinRoom(
-  situation: Situation,
+  situation: ServingGroups,
   loads: readonly StoredData[],
   when: 'today' | 'later',
-): Situation {
+): ServingGroups {
   if (situation[0]?.repair === undefined) return situation;
   const data = loads.find(({ work }) => work.component === 'tikv' && work.resource === 'disk-space');
   if (data === undefined || !(data.amount > 0)) return situation;
@@ -71,7 +71,7 @@ export function withinRoom(
 }
 
 /** Returns the shares when the fraction `progress` of a repair is done. Both situations have the same machines. */
-export function partlyRebuilt(start: Situation, end: Situation, progress: number): Situation {
+export function partlyRebuilt(start: ServingGroups, end: ServingGroups, progress: number): ServingGroups {
   const startShares = start.flatMap(({ shares }) => shares);
   return withShares(end, (share) => {
     const first = startShares[share.serial] ?? share;
@@ -88,7 +88,7 @@ export function partlyRebuilt(start: Situation, end: Situation, progress: number
 
 type Amounts = { readonly [Key in 'whenEmpty' | 'whenFull' | 'room' | 'leaders']?: number | undefined };
 
-function withShares(situation: Situation, amountsOf: (share: Share) => Amounts): Situation {
+function withShares(situation: ServingGroups, amountsOf: (share: Share) => Amounts): ServingGroups {
   return situation.map(({ group, shares, repair }) => ({
     group,
     repair,
@@ -123,7 +123,7 @@ function withSurplusMoved(
   return parts.map(({ own, spare }) => own + taken * spare);
 }
 
-function storesOf(situation: Situation, typicalBytes = Number.POSITIVE_INFINITY): Store[] {
+function storesOf(situation: ServingGroups, typicalBytes = Number.POSITIVE_INFINITY): Store[] {
   return situation.flatMap(({ group, shares, repair }) =>
     shares.flatMap((share, at) => {
       if (share.component !== 'tikv' || repair === undefined) return [];
@@ -136,16 +136,16 @@ function storesOf(situation: Situation, typicalBytes = Number.POSITIVE_INFINITY)
 }
 
 const sharesByProcess = remembered(
-  (situation: Situation) =>
-    new Map<Process | undefined, Share>(
+  (situation: ServingGroups) =>
+    new Map<FleetProcess | undefined, Share>(
       situation.flatMap(({ group, shares }) =>
         shares.map((share, at) => [group.processes[at], share] as const),
       ),
     ),
 );
 
-const storesCache = remembered((_: Situation) => new Map<number | undefined, readonly Store[]>());
+const storesCache = remembered((_: ServingGroups) => new Map<number | undefined, readonly Store[]>());
 
 /** A search asks about today's data in each of its months. */
-const recentResults = remembered((_: readonly Store[]) => new Map<string, Situation>());
+const recentResults = remembered((_: readonly Store[]) => new Map<string, ServingGroups>());
 const maxRecentResults = 8;

@@ -4,7 +4,7 @@ import { type Demand, diskWorkOf } from '../../sizing/demand';
 import type { Outlook } from '../../sizing/work';
 import { coarsenedFleet } from '../coarsen';
 import { type Fleet, nodeCount } from '../fleet';
-import type { Share, Situation } from '../shares';
+import type { ServingGroups, Share } from '../shares';
 import { type Load, loadsOf } from '../usage';
 
 /**
@@ -26,7 +26,7 @@ export function withoutOwnLogs(
   fleet: Fleet,
   demand: Demand,
   outlook: Outlook,
-): (placed: Situation) => Situation {
+): (placed: ServingGroups) => ServingGroups {
   const work = diskWorkOf(demand, 'tikv');
   const { groups } = coarsenedFleet(fleet);
   const [tikv] = loadsOf(work ? [work] : [], groups, outlook);

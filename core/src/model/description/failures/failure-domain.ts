@@ -10,7 +10,7 @@ import { refusedWithNearest } from '../../../base/findings/suggestion';
 import { message, tr } from '../../../base/messages/message';
 import type { Result } from '../../../base/result';
 import { refused } from '../../../base/result';
-import { type Step, splitPath } from '../../../base/text/label-path';
+import { type PathSegment, splitPath } from '../../../base/text/label-path';
 import { fullLevelName, isMachineLevel } from '../../../input/cluster/level-names';
 import { unnamedZones } from '../../../input/formats/operator/pod-outcomes';
 import { isZoneKey } from '../../../input/formats/operator/scheduling';
@@ -22,7 +22,7 @@ import { levelKeys, nodesByDomain, unlistedLabels } from './levels';
 import { nodesByRole } from './nodes-by-role';
 
 /** The nodes of a cluster and its location labels, coarse to fine. */
-export interface Layout {
+export interface NodeLayout {
   readonly nodes: readonly Node[];
   readonly levels: readonly string[];
   readonly hasUnnamedZones?: boolean;
@@ -54,7 +54,7 @@ const messages = {
  * of that name in all zones. `otherKinds` are those that the caller resolves itself, for the list of the available kinds.
  */
 export function resolveFailure(
-  layout: Layout,
+  layout: NodeLayout,
   expression: string,
   otherKinds: readonly string[] = [],
 ): Result<readonly FailedDomain[]> {
@@ -73,7 +73,7 @@ export function resolveFailure(
 }
 
 function resolvePath(
-  layout: Layout,
+  layout: NodeLayout,
   path: string,
   otherKinds: readonly string[] = [],
 ): Result<readonly FailedDomain[]> {
@@ -157,7 +157,7 @@ function coarserLevels(levels: readonly string[], kind: string): readonly string
 }
 
 /** Returns the full paths of the domains that a failure hits. `rack=r1` has one for each zone with such a rack. */
-export function fullPathsOf({ levels }: Layout, { path, nodes }: FailedDomain): string[] {
+export function fullPathsOf({ levels }: NodeLayout, { path, nodes }: FailedDomain): string[] {
   const kind = splitPath(path, levels).at(-1)?.kind ?? '';
   return nodesByDomain([...coarserLevels(levels, kind), kind], nodes).map((domain) => domain.path);
 }
@@ -166,7 +166,7 @@ export function fullPathsOf({ levels }: Layout, { path, nodes }: FailedDomain): 
  * Rewrites the steps `host=ADDRESS` and `pod=NAME` as `machine=…`. If `host` or `pod` is also a label key, the label
  * has priority: the step is rewritten only if its value matches a machine and no label.
  */
-function asMachine(nodes: readonly Node[], step: Step): Step {
+function asMachine(nodes: readonly Node[], step: PathSegment): PathSegment {
   const isPod = step.kind.toLowerCase() === 'pod' && nodes.some(({ address }) => address === undefined);
   if (!(isPod || isMachineLevel(step.kind)) || nodes.some((node) => isIn(node, step))) return step;
   const machine = { kind: 'machine', value: step.value };
@@ -175,7 +175,7 @@ function asMachine(nodes: readonly Node[], step: Step): Step {
 }
 
 /** Returns the paths of the domains with a name such as `us-east-1a`. Domains with the same nodes count as one. */
-function pathsNamed(layout: Layout, name: string): string[] {
+function pathsNamed(layout: NodeLayout, name: string): string[] {
   const pathByNodeIds = new Map<string, string>();
   for (const { path, nodes } of listDomains(layout)) {
     if (!path.toLowerCase().endsWith(`=${name.toLowerCase()}`)) continue;
@@ -187,7 +187,7 @@ function pathsNamed(layout: Layout, name: string): string[] {
   return pathByNodeIds.size === 0 && isMember ? [memberPath] : [...pathByNodeIds.values()];
 }
 
-function isIn(node: Node, { kind, value }: Step): boolean {
+function isIn(node: Node, { kind, value }: PathSegment): boolean {
   // `pd=…` matches a PD member by its name or by its address.
   const isMember = node.role === 'pd' && kind.toLowerCase() === 'pd';
   const names = [
@@ -204,7 +204,7 @@ function isIn(node: Node, { kind, value }: Step): boolean {
  * if the path has one of `builtInDomainKinds`. Also returns false if the path ends in a host label and the node has an
  * address, because the address shows that the node is on another machine.
  */
-function mayBeIn(node: Node, steps: readonly Step[]): boolean {
+function mayBeIn(node: Node, steps: readonly PathSegment[]): boolean {
   const finest = steps.at(-1)?.kind ?? '';
   if (steps.some(({ kind }) => isFixedKind(kind)) || (isMachineLevel(finest) && node.address !== undefined)) {
     return false;
@@ -224,7 +224,7 @@ export interface DomainChoice {
 }
 
 /** Returns all single failure domains: those of the labels from coarse to fine, then machines, stores and servers. */
-export function listDomains(layout: Layout): DomainChoice[] {
+export function listDomains(layout: NodeLayout): DomainChoice[] {
   const { nodes, levels } = layout;
   const keysByLevel = levelKeys(levels, nodesByRole(nodes));
   const otherLabelKeys = unlistedKeys(layout).filter(
@@ -245,7 +245,7 @@ export function listDomains(layout: Layout): DomainChoice[] {
  * Returns the label keys of stores and of the plan that `location-labels` lacks. Nodes that share a value of such a key can fail
  * together.
  */
-const unlistedKeys = remembered(({ nodes, levels }: Layout): readonly string[] => {
+const unlistedKeys = remembered(({ nodes, levels }: NodeLayout): readonly string[] => {
   const known = new Set(levels.map((level) => level.toLowerCase()));
   const stores = nodes.filter(({ role }) => role === 'tikv');
   const keys = new Map(
@@ -283,7 +283,7 @@ function valuesOf(nodes: readonly Node[], kind: string): string[] {
   return [...new Set(nodes.flatMap((node) => valueFor(node, kind) ?? []))];
 }
 
-function exampleOf({ nodes, levels }: Layout): string {
+function exampleOf({ nodes, levels }: NodeLayout): string {
   const [level] = levels;
   const store = nodes.find(({ role }) => role === 'tikv');
   const value = level === undefined || store === undefined ? undefined : domainOf(store, level);

@@ -12,12 +12,12 @@ import { type Network, withNodesDown } from '../../network/network';
 import { byName, nodesAt, type Site } from '../../network/sites';
 import type { Node } from '../nodes';
 import { asLikely, type FailedDomain } from './failed-domain';
-import { type Layout, listDomains, resolveFailure } from './failure-domain';
+import { listDomains, type NodeLayout, resolveFailure } from './failure-domain';
 
-export type Side = readonly FailedDomain[];
+export type PartitionSide = readonly FailedDomain[];
 
 /** The nodes of a cluster, with its sites and links. */
-export interface LinkedLayout extends Layout {
+export interface LinkedLayout extends NodeLayout {
   readonly network: Network;
 }
 
@@ -62,16 +62,19 @@ function endsOf({ ends: [one, other] }: Link): [Site[], Site[]] {
 }
 
 /** Returns the cut of a link, and the failure domains at its two ends. */
-export function cutOfLink(layout: LinkedLayout, link: Link): { readonly cut: Cut; readonly domains: Side } {
+export function cutOfLink(
+  layout: LinkedLayout,
+  link: Link,
+): { readonly cut: Cut; readonly domains: PartitionSide } {
   const [one, other] = endsOf(link);
   const sides = [sideOfSites(layout, one), sideOfSites(layout, other)] as const;
   return { cut: [cutSide(sides[0], one), cutSide(sides[1], other)], domains: sides.flat() };
 }
 
 /** Returns the cut between two sides. */
-export function cutBetween({ network }: LinkedLayout, from: Side, to: Side): Cut {
+export function cutBetween({ network }: LinkedLayout, from: PartitionSide, to: PartitionSide): Cut {
   const { facts, sites } = network;
-  const sideOf = (side: Side) => {
+  const sideOf = (side: PartitionSide) => {
     const ids = new Set(likelyNodesIn(side).map(({ id }) => id));
     const whole = sites.all.filter((site) => {
       const there = nodesAt(facts.nodes, sites, site);
@@ -82,18 +85,18 @@ export function cutBetween({ network }: LinkedLayout, from: Side, to: Side): Cut
   return [sideOf(from), sideOf(to)];
 }
 
-function cutSide(side: Side, sites: readonly Site[]): CutSide {
+function cutSide(side: PartitionSide, sites: readonly Site[]): CutSide {
   const idsOf = (key: 'nodes' | 'possibleNodes') =>
     new Set(side.flatMap((one) => one[key].map(({ id }) => id)));
   return { ids: idsOf('nodes'), perhaps: idsOf('possibleNodes'), sites };
 }
 
-function likelyNodesIn(side: Side): Node[] {
+function likelyNodesIn(side: PartitionSide): Node[] {
   return [...new Set(side.flatMap((domain) => asLikely(domain).nodes))];
 }
 
 /** Returns the failure domains of some sites. A region whose sites are all among them stands for those. */
-export function sideOfSites(layout: LinkedLayout, some: readonly Site[]): Side {
+export function sideOfSites(layout: LinkedLayout, some: readonly Site[]): PartitionSide {
   const { facts, sites } = layout.network;
   const pathOf = (site: Site) => {
     const steps = [...site.path];
@@ -146,7 +149,7 @@ export function sitesCutOffBy(
  * majority, because the loss of that side would be a failure that no file proves. Of equal sides, it is the one with the
  * most stores, and then the one with the earliest node in the files, so that the order of the sides does not matter.
  */
-export function continuingSide({ nodes, network }: LinkedLayout, sides: readonly Side[]): number {
+export function continuingSide({ nodes, network }: LinkedLayout, sides: readonly PartitionSide[]): number {
   const countOf = (some: readonly Node[], wanted: Node['role']) =>
     some.filter(({ role }) => role === wanted).length;
   const members = sides.map((side) => [...new Set(side.flatMap((domain) => domain.nodes))]);
@@ -164,8 +167,8 @@ export function continuingSide({ nodes, network }: LinkedLayout, sides: readonly
 }
 
 /** Returns all nodes outside a side, as one domain without a name. */
-export function restOf({ nodes }: Layout, side: Side): FailedDomain {
-  const outside = (domains: Side) => {
+export function restOf({ nodes }: NodeLayout, side: PartitionSide): FailedDomain {
+  const outside = (domains: PartitionSide) => {
     const possibleNodes = [...new Set(domains.flatMap((domain) => domain.possibleNodes))].filter(
       (node) => !domains.some((domain) => domain.nodes.includes(node)),
     );
@@ -179,7 +182,7 @@ export function restOf({ nodes }: Layout, side: Side): FailedDomain {
 }
 
 /** Returns the fewest and widest failure domains that make up a domain without a name. */
-export function namedParts(layout: Layout, unnamed: FailedDomain): Side {
+export function namedParts(layout: NodeLayout, unnamed: FailedDomain): PartitionSide {
   const left = new Set(unnamed.nodes);
   return listDomains(layout).flatMap(({ path, nodes }) => {
     if (!nodes.every((node) => left.has(node))) return [];

@@ -6,7 +6,7 @@
 
 import { sum } from '../../../base/collections/sum';
 import { nodeFilter, refusalOfEmpty } from '../../../engines/scheduler/filters';
-import type { KubernetesNode, NodeGroup, Pod } from '../../../engines/scheduler/model';
+import type { KubernetesNode, KubernetesNodeGroup, Pod } from '../../../engines/scheduler/model';
 import { selects } from '../../../engines/scheduler/selectors';
 import type { KubernetesIdentity } from '../../../input/cluster/cluster';
 import type { PodSet } from '../../../input/cluster/pod-set';
@@ -39,13 +39,13 @@ export interface SetInOutage {
   readonly mayReturnElsewhere: (count: number) => boolean;
 }
 
-type Placement = readonly NodeGroup[];
+type Placement = readonly KubernetesNodeGroup[];
 
-const isLost = ({ node }: NodeGroup) => node.closed === 'not-ready';
-const zoneOf = ({ node }: NodeGroup) => zoneOfNode(node);
+const isLost = ({ node }: KubernetesNodeGroup) => node.closed === 'not-ready';
+const zoneOf = ({ node }: KubernetesNodeGroup) => zoneOfNode(node);
 const asLost = (node: KubernetesNode): KubernetesNode => ({ ...node, closed: 'not-ready' });
-const inZone = (zone: string) => (group: NodeGroup) => zoneOf(group) === zone;
-const onNode = (node: KubernetesNode) => (group: NodeGroup) => group.node === node;
+const inZone = (zone: string) => (group: KubernetesNodeGroup) => zoneOf(group) === zone;
+const onNode = (node: KubernetesNode) => (group: KubernetesNodeGroup) => group.node === node;
 const isFree = (volume: VolumeKind) => volume === 'none' || volume === 'shared';
 const countOf = (pod: Pod, groups: Placement) =>
   sum(groups.map(({ count, pods }) => count * pods.filter((one) => one === pod).length));
@@ -94,15 +94,15 @@ function answersFor(set: PodSet, own: readonly Pod[], during: Placement): SetInO
     Math.min(...own.map((pod) => withNewPods(placement, pod, count).started));
   const lostZonesOf = (pod: Pod) => [...new Set(lost.filter(({ pods }) => pods.includes(pod)).map(zoneOf))];
   // Failover Pods that are Pending start before the Terminating Pods are created again.
-  const afterReturn = (pod: Pod, count: number, home?: NodeGroup) => {
+  const afterReturn = (pod: Pod, count: number, home?: KubernetesNodeGroup) => {
     const { placement, started } = withNewPods(during, pod, count);
-    const reopen = ({ node }: NodeGroup) => ({ ...node, closed: undefined });
+    const reopen = ({ node }: KubernetesNodeGroup) => ({ ...node, closed: undefined });
     const node = home && reopen(home);
     const reopened = (home ? withNode(placement, home, [], node) : placement).map((group) =>
       isLost(group) ? { ...group, node: reopen(group), pods: [] } : group,
     );
     // Nothing reserves the Node of a local volume, so at worst they start there.
-    const isHome = (group: NodeGroup) => group.node === node;
+    const isHome = (group: KubernetesNodeGroup) => group.node === node;
     const first = withNewPods(reopened, pod, count - started, isHome);
     return { isHome, ...withNewPods(first.placement, pod, count - started - first.started) };
   };
@@ -147,14 +147,14 @@ function answersFor(set: PodSet, own: readonly Pod[], during: Placement): SetInO
 }
 
 /** Returns the Nodes on which the Pod may start, apart from its volume. */
-export function takers(placement: Placement, pod: Pod): NodeGroup[] {
+export function takers(placement: Placement, pod: Pod): KubernetesNodeGroup[] {
   const counted = placement.map((group) => (isLost(group) ? { ...group, pods: [] } : group));
   const filters = [nodeFilter(pod, counted), nodeFilter({ ...pod, spread: [] }, placement)];
   return placement.filter((group) => !filters.some((refuses) => refuses(group)));
 }
 
 /** Starts up to `count` Pods, one after another. */
-function withNewPods(before: Placement, pod: Pod, count: number, reaches = (_: NodeGroup) => true) {
+function withNewPods(before: Placement, pod: Pod, count: number, reaches = (_: KubernetesNodeGroup) => true) {
   let [placement, started] = [before, 0];
   for (; started < count; started++) {
     const group = emptiest(takers(placement, pod).filter(reaches), placement, [pod]);
@@ -171,7 +171,7 @@ function withAssumedPod(
   zone: string | undefined,
   isOnLostNode: boolean,
 ): Placement {
-  const podFor = ({ node }: NodeGroup) => pods.find((pod) => !refusalOfEmpty(pod, node));
+  const podFor = ({ node }: KubernetesNodeGroup) => pods.find((pod) => !refusalOfEmpty(pod, node));
   const allowed = placement.filter((group) => (zone ?? zoneOf(group)) === zoneOf(group) && podFor(group));
   const group = emptiest(allowed, zone === undefined ? placement : [], pods);
   const pod = group && podFor(group);
@@ -180,19 +180,23 @@ function withAssumedPod(
 }
 
 /** Returns the emptiest candidate in the zone that has the fewest of these Pods. */
-function emptiest(candidates: Placement, placement: Placement, pods: readonly Pod[]): NodeGroup | undefined {
+function emptiest(
+  candidates: Placement,
+  placement: Placement,
+  pods: readonly Pod[],
+): KubernetesNodeGroup | undefined {
   const counts = new Map<string, number>();
   for (const group of placement)
     for (const pod of group.pods)
       if (pods.includes(pod)) counts.set(zoneOf(group), (counts.get(zoneOf(group)) ?? 0) + group.count);
-  const zoneLoad = (group: NodeGroup) => counts.get(zoneOf(group)) ?? 0;
+  const zoneLoad = (group: KubernetesNodeGroup) => counts.get(zoneOf(group)) ?? 0;
   return candidates.toSorted((a, b) => zoneLoad(a) - zoneLoad(b) || a.pods.length - b.pods.length)[0];
 }
 
 /** Changes one Node of a group, and keeps equal Nodes together. */
 function withNode(
   placement: Placement,
-  group: NodeGroup,
+  group: KubernetesNodeGroup,
   pods: readonly Pod[],
   node = group.node,
 ): Placement {

@@ -2,7 +2,7 @@
 
 import { matchesConstraints } from '../../../engines/placement/label-constraint';
 import type { Config } from '../../../engines/placement/model/config';
-import type { Rule } from '../../../engines/placement/model/rule';
+import type { PdRule } from '../../../engines/placement/model/rule';
 import { defaultRules } from '../../../engines/placement/rules/default-rules';
 import type { RuleSet } from '../../../engines/placement/rules/rule-set';
 import type { Cluster } from '../../../input/cluster/cluster';
@@ -82,10 +82,10 @@ function scheduledZonesOf({ kubernetes }: Cluster): Map<string, string> {
  * Returns the rules of the data without a policy, or those of the largest class if policies are known to hold most of
  * the data. PD refuses rules that match no store.
  */
-function rulesOfMostData({ classes, areSharesAssumed, nodes, config }: Known): readonly Rule[] {
+function rulesOfMostData({ classes, areSharesAssumed, nodes, config }: Known): readonly PdRule[] {
   const [main] = classes;
   const largest = classes.reduce((a, b) => (a === undefined || b.share > a.share ? b : a), main);
-  const hasStore = ({ labelConstraints }: Rule) =>
+  const hasStore = ({ labelConstraints }: PdRule) =>
     nodes.some(({ role, labels, domains }) => {
       const located = [...labels, ...[...domains].map(([key, value]) => ({ key, value }))];
       return role === 'tikv' && matchesConstraints({ labels: located }, labelConstraints);

@@ -1,6 +1,6 @@
 /** Finds the placement rules of the Region that holds TiDB's schema. Source: TiDB documentation, sql-statement-alter-range. */
 
-import type { Rule } from '../../../engines/placement/model/rule';
+import type { PdRule } from '../../../engines/placement/model/rule';
 import { isForTiflash } from '../classes';
 import type { Description } from '../describe';
 import { rangePolicy } from '../tables';
@@ -9,7 +9,7 @@ import { rangePolicy } from '../tables';
 const metaRange = ['6d00000000000000f8', '6e00000000000000f8'] as const;
 
 /** Returns the rules of `ALTER RANGE meta`, or else those that PD has for the metadata. No table's policy covers it. */
-export function schemaRulesOf({ demand, view, classes }: Description): readonly Rule[] {
+export function schemaRulesOf({ demand, view, classes }: Description): readonly PdRule[] {
   const { cluster } = demand.subject;
   const hasDump = cluster.placement?.ruleFiles.some(({ isDump }) => isDump) === true;
   const policy =

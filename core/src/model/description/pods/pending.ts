@@ -3,8 +3,8 @@
 import { remembered } from '../../../base/collections/remembered';
 import { type Role, roleName } from '../../../base/facts/roles';
 import { type Message, message, tr } from '../../../base/messages/message';
-import type { Refusal } from '../../../engines/scheduler/model';
-import type { Outcome } from '../../../engines/scheduler/outcome';
+import type { SchedulingRefusal } from '../../../engines/scheduler/model';
+import type { SchedulingOutcome } from '../../../engines/scheduler/outcome';
 import { untoleratedTaint } from '../../../engines/scheduler/selectors';
 import type { Cluster } from '../../../input/cluster/cluster';
 import type { PodSet } from '../../../input/cluster/pod-set';
@@ -20,7 +20,7 @@ const messages = {
 
 export interface PendingPods {
   readonly set: PodSet;
-  readonly outcome: Outcome;
+  readonly outcome: SchedulingOutcome;
   /** True if as many stay Pending in every placement, on Nodes or in zones that the files name. */
   readonly isCertain: boolean;
   readonly text: Message;
@@ -42,7 +42,7 @@ export const pendingPodsOf = remembered(({ kubernetes }: Cluster): PendingPods[]
 export interface PendingDiscovery {
   /** The set that waits for the discovery service. */
   readonly set: PodSet;
-  readonly refusal: Refusal;
+  readonly refusal: SchedulingRefusal;
   /**
    * Why the cluster may start all the same. With `started`, the files show that it runs, and a PD with data does not ask
    * the service again. With `other-nodes`, the Pod may use any Node, and the list has only the cluster's own tainted pools.

@@ -16,7 +16,7 @@ export interface NetworkResult extends Warned, Remarked {
   /** The number of sites. If there are more than 12, `sites` and `links` cover only 12, and `leaders` is empty. */
   readonly siteCount: number;
   /** The mean waits of the application. Null if service stops. */
-  readonly application: ApplicationWaits | null;
+  readonly application: WaitsBySite | null;
   /** Each site with a TiDB. Empty if service stops. */
   readonly sites: readonly SiteWaits[];
   readonly links: readonly LinkResult[];
@@ -29,7 +29,7 @@ export interface NetworkResult extends Warned, Remarked {
   readonly assumptions: readonly Words[];
 }
 
-export interface ApplicationWaits extends Omit<LeadersResult, 'site'> {
+export interface WaitsBySite extends Omit<LeadersResult, 'site'> {
   /** The sites whose TiDB the application uses. */
   readonly sites: readonly string[];
   readonly sentence: Words;

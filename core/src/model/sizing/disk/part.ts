@@ -11,7 +11,7 @@ import type { DiskPartName } from '../../results/budget';
 import { sources } from '../assumptions';
 import type { Demand } from '../demand';
 import { amountAfterGrowth, type GrowingQuantity } from '../forecast/growing';
-import { type End, lazyInterval } from '../intervals';
+import { type IntervalEnd, lazyInterval } from '../intervals';
 
 /** A named number in the derivation of a part. It comes from the cluster's files, and has no formula in the sheet. */
 export interface Factor {
@@ -35,7 +35,7 @@ export interface DiskPart {
  * Returns an interval of whole bytes. The low and high ends are computed on first use, because sampling the formulas
  * is slow.
  */
-export function lazyBytes(bytesAt: (end: End) => number): Interval {
+export function lazyBytes(bytesAt: (end: IntervalEnd) => number): Interval {
   return lazyInterval((end) => Math.round(bytesAt(end)));
 }
 
@@ -43,7 +43,7 @@ export function lazyBytes(bytesAt: (end: End) => number): Interval {
  * Sums the low, middle or high estimates of the parts. A plain sum is valid, because the errors are correlated: all
  * large parts depend on the amount of data and its compression.
  */
-export function bytesIn(parts: readonly DiskPart[], end: End): number {
+export function bytesIn(parts: readonly DiskPart[], end: IntervalEnd): number {
   return sum(parts.map(({ bytes }) => bytes[end]));
 }
 

@@ -8,17 +8,17 @@ import type { Values } from '../../../engines/formula/sheet';
 import { dataMeasures, dataPerByteOf, shownPerStatedByte } from '../../../input/formats/plan/other-sizes';
 import type { Growth } from '../../../input/formats/plan/plan';
 import type { WorkloadEvent } from '../../../input/formats/plan/workload-event';
-import type { End } from '../intervals';
+import type { IntervalEnd } from '../intervals';
 import { copiesInStoredSize } from '../stored-copies';
 import type { Subject } from '../subject';
 import { fastRates, grownBytes, type Rates } from './rates';
 
 /** How one quantity changes over time. Its values are multiples of the stated or measured figure. */
-export interface Series {
+export interface ForecastSeries {
   /** Returns the value on one day. It is below 0 if more is deleted than there is. */
-  readonly at: (month: number, end: End) => number;
+  readonly at: (month: number, end: IntervalEnd) => number;
   /** Returns the value that the growth alone gives. */
-  readonly trend: (month: number, end: End) => number;
+  readonly trend: (month: number, end: IntervalEnd) => number;
   /** The day of the figure, counted from today. It is 0 or negative. */
   readonly firstDay: number;
   /** The events that change the quantity and are no part of its figure, including those that have ended since. */
@@ -35,8 +35,8 @@ export interface DatedEvent {
 export interface Forecast {
   /** The day that is month 0. It is undefined without `asOf`, because the figures then belong to any day. */
   readonly today: Day | undefined;
-  readonly data: Series;
-  readonly queries: Series;
+  readonly data: ForecastSeries;
+  readonly queries: ForecastSeries;
   /** The rates of growth that the series use. */
   readonly rates: Rates;
 }
@@ -90,7 +90,7 @@ export function fastForecastOf({
 const changesData = ({ amount }: WorkloadEvent) => Boolean(amount?.bytes);
 const changesQueries = ({ addedQps = 0, qpsFactor = 1 }: WorkloadEvent) => addedQps !== 0 || qpsFactor !== 1;
 
-type Dated = Pick<Series, 'firstDay' | 'events'>;
+type Dated = Pick<ForecastSeries, 'firstDay' | 'events'>;
 
 /** Returns the months since the day of the figure. No time before that day is known, so it counts as that day. */
 const monthsSince = ({ firstDay }: Dated, month: number) => Math.max(0, month - firstDay / monthDays);
@@ -101,10 +101,15 @@ function eventsAt({ events }: Dated, month: number): DatedEvent[] {
   return events.filter(({ firstDay, lastDay }) => firstDay <= day && day <= lastDay);
 }
 
-function dataSeries(dated: Dated, subject: Subject, sheet: Values, growth: Growth | undefined): Series {
+function dataSeries(
+  dated: Dated,
+  subject: Subject,
+  sheet: Values,
+  growth: Growth | undefined,
+): ForecastSeries {
   const data = sheet.value('data');
   // Bytes on disk are compared with the bytes on disk that follow the data, so that no compression is guessed.
-  const shareOfDisk = (bytes: number, end: End) => {
+  const shareOfDisk = (bytes: number, end: IntervalEnd) => {
     const following = Math.min(
       ...['growing_copies', 'stored_copies'].map((name) => sheet.value(name)?.[end] ?? 0),
     );
@@ -112,8 +117,8 @@ function dataSeries(dated: Dated, subject: Subject, sheet: Values, growth: Growt
       ? (bytes * shownPerStatedByte('sizeOnDisk', copiesInStoredSize(subject))) / following
       : shareOfData(bytes * dataPerByteOf('sizeOnDisk'), end);
   };
-  const shareOfData = (bytes: number, end: End) => (data?.[end] ? bytes / data[end] : 0);
-  const trend = (month: number, end: End) => {
+  const shareOfData = (bytes: number, end: IntervalEnd) => (data?.[end] ? bytes / data[end] : 0);
+  const trend = (month: number, end: IntervalEnd) => {
     const months = monthsSince(dated, month);
     if (growth === undefined || months === 0) return 1;
     if (growth.value.dimension === 'growth') return (1 + growth.value[end]) ** (months / 12);
@@ -122,21 +127,21 @@ function dataSeries(dated: Dated, subject: Subject, sheet: Values, growth: Growt
       1 + (growth.isOnDisk ? shareOfDisk(bytes / dataPerByteOf('sizeOnDisk'), end) : shareOfData(bytes, end))
     );
   };
-  const shareOf = ({ amount }: WorkloadEvent, end: End) => {
+  const shareOf = ({ amount }: WorkloadEvent, end: IntervalEnd) => {
     const { kind = 'data', bytes = 0 } = amount ?? {};
     return kind === 'sizeOnDisk'
       ? shareOfDisk(bytes, end)
       : shareOfData(bytes * dataMeasures[kind].dataPerByte[end], end);
   };
-  const at = (month: number, end: End) =>
+  const at = (month: number, end: IntervalEnd) =>
     eventsAt(dated, month).reduce((total, { event }) => total + shareOf(event, end), trend(month, end));
   return { ...dated, trend, at: dated.events.length === 0 ? trend : at };
 }
 
-function querySeries(dated: Dated, sheet: Values, growth: Rates['qpsGrowth']): Series {
-  const trend = (month: number, end: End) =>
+function querySeries(dated: Dated, sheet: Values, growth: Rates['qpsGrowth']): ForecastSeries {
+  const trend = (month: number, end: IntervalEnd) =>
     growth === undefined ? 1 : (1 + growth.value[end]) ** (monthsSince(dated, month) / 12);
-  const at = (month: number, end: End) => {
+  const at = (month: number, end: IntervalEnd) => {
     const [events, qps] = [eventsAt(dated, month), sheet.value('qps')?.[end]];
     const multiplied = events.reduce(
       (product, { event: { qpsFactor = 1 } }) => product * qpsFactor,

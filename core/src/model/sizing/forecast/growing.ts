@@ -7,8 +7,8 @@ import { cached } from '../../../base/collections/maps';
 import { monthDays } from '../../../base/units/day';
 import type { Interval } from '../../../base/units/quantity';
 import type { Values } from '../../../engines/formula/sheet';
-import type { End } from '../intervals';
-import type { Forecast, Series } from './forecast';
+import type { IntervalEnd } from '../intervals';
+import type { Forecast, ForecastSeries } from './forecast';
 
 /**
  * The quantities that grow. The data and the queries grow independently. The bytes on TiKV's disks (`stored`) and the
@@ -17,7 +17,7 @@ import type { Forecast, Series } from './forecast';
 export type GrowingQuantity = 'data' | 'stored' | 'regions' | 'queries';
 
 /** The multiple of its stated figure that each quantity reaches up to a month, by end of the range. */
-export type GrowthFactors = Readonly<Record<GrowingQuantity, (month: number, end: End) => number>>;
+export type GrowthFactors = Readonly<Record<GrowingQuantity, (month: number, end: IntervalEnd) => number>>;
 
 /** For each of these quantities, the formula of its whole, and that of the part which is proportional to the data. */
 const partFormulas = {
@@ -31,7 +31,7 @@ export function partlyScaled(
   sheet: Values,
   quantity: PartlyGrowing,
   dataFactor: number,
-  end: End = 'mid',
+  end: IntervalEnd = 'mid',
 ): number {
   const [wholeFormula, partFormula] = partFormulas[quantity];
   const [whole, part] = [sheet.value(wholeFormula)?.[end], sheet.value(partFormula)?.[end]];
@@ -43,7 +43,7 @@ export function growthFactorsOf(forecast: Forecast, sheet: Values, fromDay = 0):
   const peak = runningPeak(forecast.data, fromDay);
   const isConstant = forecast.rates.growth === undefined && forecast.data.events.length === 0;
   const data = isConstant || !sheet.value('data')?.mid ? () => 1 : peak;
-  const partly = (quantity: PartlyGrowing) => (month: number, end: End) => {
+  const partly = (quantity: PartlyGrowing) => (month: number, end: IntervalEnd) => {
     const factor = data(month, end);
     return factor === 1 ? 1 : partlyScaled(sheet, quantity, factor, end);
   };
@@ -56,14 +56,14 @@ export function growthFactorsOf(forecast: Forecast, sheet: Values, fromDay = 0):
 }
 
 /** Returns the days beside each change. A series only rises between events, so its extremes lie on these days. */
-export function turningDays(events: Series['events']): number[] {
+export function turningDays(events: ForecastSeries['events']): number[] {
   return events
     .flatMap(({ firstDay, lastDay }) => [firstDay - 1, firstDay, lastDay, lastDay + 1])
     .filter(Number.isFinite);
 }
 
 /** Returns the day from today on which a series is highest, or undefined if that is at the end of `months`. */
-export function peakDayOf({ at, events }: Series, months: number): number | undefined {
+export function peakDayOf({ at, events }: ForecastSeries, months: number): number | undefined {
   const days = turningDays(events).filter((day) => day >= 0 && day <= months * monthDays);
   const values = days.map((day) => at(day / monthDays, 'mid'));
   const highest = Math.max(...values);
@@ -77,7 +77,7 @@ const leastFactor = 1e-6;
  * Returns the highest value of a series from `fromDay` up to a month. For an earlier month, it gives the lowest value
  * since then, so that a search finds the day on which the present shortage began.
  */
-function runningPeak({ at, events }: Series, fromDay: number): GrowthFactors['data'] {
+function runningPeak({ at, events }: ForecastSeries, fromDay: number): GrowthFactors['data'] {
   if (events.length === 0) return at;
   const turns = [...new Set([fromDay, ...turningDays(events)])].map((day) => day / monthDays);
   const start = fromDay / monthDays;
@@ -90,8 +90,8 @@ function runningPeak({ at, events }: Series, fromDay: number): GrowthFactors['da
 }
 
 /** The judge asks about the same few times again and again, and each value goes through all events. */
-function memoized(valueAt: Series['at']): Series['at'] {
-  const known = new Map<End, Map<number, number>>();
+function memoized(valueAt: ForecastSeries['at']): ForecastSeries['at'] {
+  const known = new Map<IntervalEnd, Map<number, number>>();
   return (month, end) =>
     cached(
       cached(known, end, () => new Map<number, number>()),
@@ -109,7 +109,7 @@ export function amountAfterGrowth(
   amount: Interval,
   growth: GrowthFactors[GrowingQuantity],
   month: number,
-  end: End,
+  end: IntervalEnd,
 ): number {
   const factor = growth(month, 'mid');
   if (end === 'mid') return amount.mid * factor;

@@ -3,7 +3,7 @@
 import { type Day, daysBetween, monthDays } from '../../../base/units/day';
 import type { Interval } from '../../../base/units/quantity';
 import type { Demand } from '../demand';
-import { atEachEnd, type End } from '../intervals';
+import { atEachEnd, type IntervalEnd } from '../intervals';
 import { partlyScaled } from './growing';
 
 export interface ExpectedSpace {
@@ -26,7 +26,7 @@ export function usedSpaceOn(demand: Demand, day: Day): ExpectedSpace | undefined
   if (!stored || !forecast.rates.growth) return undefined;
   const { at, trend, firstDay } = forecast.data;
   const days = daysBetween(forecast.today ?? day, day);
-  const bytesOf = (series: typeof at, later: number, end: End) =>
+  const bytesOf = (series: typeof at, later: number, end: IntervalEnd) =>
     stored[end] *
     partlyScaled(sheet, 'stored', series((Math.max(days, firstDay) + later) / monthDays, end), end);
   return {

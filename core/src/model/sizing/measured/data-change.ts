@@ -5,7 +5,7 @@
 
 import { sum } from '../../../base/collections/sum';
 import type { DataChange } from '../../../input/cluster/cluster';
-import type { Plan, Table } from '../../../input/formats/plan/plan';
+import type { Plan, PlannedTable } from '../../../input/formats/plan/plan';
 import { assumptionTexts } from '../assumptions';
 import type { Demand } from '../demand';
 import { partlyScaled } from '../forecast/growing';
@@ -54,7 +54,7 @@ function hasSameMeasurement({ subject: { plan, measuredOn } }: Demand, proposed:
  * Returns the factor by which the proposed tables change today's data. A size that today's plan lacks describes today.
  * A table that is no longer listed frees space only if the list was all the data.
  */
-function tablesFactor({ subject }: Demand, proposed: Plan, bytesOf: (table: Table) => number): number {
+function tablesFactor({ subject }: Demand, proposed: Plan, bytesOf: (table: PlannedTable) => number): number {
   const { plan, workload } = subject;
   const [todays, tables] = [plan?.workload.tables ?? [], proposed.workload.tables];
   const listedBytes = sum(todays.map(bytesOf));
@@ -62,8 +62,8 @@ function tablesFactor({ subject }: Demand, proposed: Plan, bytesOf: (table: Tabl
   const isWholeList = workload.assumptions.some(
     ({ template }) => template === assumptionTexts.dataFromTables,
   );
-  const keyOf = ({ name }: Table, index: number) => name?.value.toLowerCase() ?? index;
-  const namesakeIn = (list: readonly Table[], table: Table, index: number) =>
+  const keyOf = ({ name }: PlannedTable, index: number) => name?.value.toLowerCase() ?? index;
+  const namesakeIn = (list: readonly PlannedTable[], table: PlannedTable, index: number) =>
     list.find((one, at) => keyOf(one, at) === keyOf(table, index));
   const added = tables.map((table, index) => {
     const old = namesakeIn(todays, table, index);

@@ -19,7 +19,7 @@ import { scaled } from '../intervals';
 import type { MeasuredOn } from './measured-on';
 import { staleBytesOf } from './stale-bytes';
 
-export interface Measurement {
+export interface MeasuredValue {
   readonly value: Interval;
   /** True if the value comes from a dump of PD. False if it comes from the `observed` section of the plan. */
   readonly isCounted: boolean;
@@ -27,15 +27,15 @@ export interface Measurement {
 
 export interface Measured {
   /** The number of Regions in the cluster. */
-  readonly regions?: Measurement;
+  readonly regions?: MeasuredValue;
   /** The total number of copies on all TiKV stores. Only PD counts them. */
   readonly peers?: number;
   /** The total bytes on the disks of all TiKV stores. */
-  readonly usedBytes?: Measurement;
+  readonly usedBytes?: MeasuredValue;
   /** PD's size of the Regions, for one copy. It also counts key padding and old versions, so no text shows it as data. */
   readonly dataBytes?: number;
   /** The total bytes on the disks of all TiFlash stores. */
-  readonly tiflashBytes?: Measurement;
+  readonly tiflashBytes?: MeasuredValue;
   /** The day of the dump that gave these figures. Absent if the plan gave them, or if it has no `asOf`. */
   readonly day?: Day;
   /** The factor by which the data was scaled after the hit rate had been measured. */
@@ -127,7 +127,7 @@ function asProposed(measured: Measured, factor: number, change: DataChange | und
 }
 
 /** Returns an observation of the plan, multiplied by `factor`. */
-function observed(value: Interval, factor: number): Measurement {
+function observed(value: Interval, factor: number): MeasuredValue {
   return { value: scaled(value, factor), isCounted: false };
 }
 

@@ -8,7 +8,7 @@ import { sum } from '../../../base/collections/sum';
 import { advisedShapes } from '../../../base/facts/hardware';
 import type { Interval } from '../../../base/units/quantity';
 import { diskBytesReader } from '../disk-parts';
-import type { Series } from '../forecast/forecast';
+import type { ForecastSeries } from '../forecast/forecast';
 import { growsByBytes } from '../forecast/rates';
 import { scaled } from '../intervals';
 import { minReserveShare, reserveSettingOf } from '../reserve';
@@ -50,7 +50,7 @@ export function hasUnweighedFiles(subject: Subject): boolean {
 export function fillGrowthOf({
   subject,
   forecast,
-}: Pick<WorkSource, 'subject' | 'forecast'>): Series['trend'] {
+}: Pick<WorkSource, 'subject' | 'forecast'>): ForecastSeries['trend'] {
   return growsByBytes(subject.plan) ? () => 1 : forecast.data.trend;
 }
 

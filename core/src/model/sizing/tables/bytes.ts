@@ -2,7 +2,7 @@
 
 import { sum } from '../../../base/collections/sum';
 import { exactly, type Interval } from '../../../base/units/quantity';
-import type { Table } from '../../../input/formats/plan/plan';
+import type { PlannedTable } from '../../../input/formats/plan/plan';
 import { sumIntervals, times } from '../intervals';
 
 /**
@@ -33,12 +33,12 @@ export function isClustered({ primary, clustered }: TableKey): boolean {
 }
 
 /** Returns the number of indexes. A primary key that is not clustered counts as one more. */
-export function indexCount(table: Table): number {
+export function indexCount(table: PlannedTable): number {
   return (table.indexes?.value ?? 0) + (isClustered(table) ? 0 : 1);
 }
 
 /** Returns the size of one row with its index entries, or undefined if the plan does not give it. */
-export function indexedRowBytes(table: Table): Interval | undefined {
+export function indexedRowBytes(table: PlannedTable): Interval | undefined {
   if (table.row === undefined) return undefined;
   return sumIntervals([table.row.value, times(exactly(indexCount(table)), indexEntryBytes)]);
 }
@@ -47,7 +47,7 @@ export function indexedRowBytes(table: Table): Interval | undefined {
  * Returns the size of one copy of a table's rows and indexes before compression, or undefined if the plan does not
  * give it.
  */
-export function tableBytes(table: Table): Interval | undefined {
+export function tableBytes(table: PlannedTable): Interval | undefined {
   if (table.size !== undefined) return table.size.value;
   const row = indexedRowBytes(table);
   return table.rows === undefined || row === undefined ? undefined : times(table.rows.value, row);
@@ -57,7 +57,7 @@ export function tableBytes(table: Table): Interval | undefined {
  * Returns the table with the `rows` and `row` that give its `size`. A table with neither keeps an unknown size of a
  * row, and its rows are counted as typical ones.
  */
-export function withRowsOfSize(table: Table): Table {
+export function withRowsOfSize(table: PlannedTable): PlannedTable {
   const { size, rows, row } = table;
   if (size === undefined) return table;
   const indexBytes = indexCount(table) * indexEntryBytes.mid;
@@ -72,15 +72,15 @@ export function withRowsOfSize(table: Table): Table {
 }
 
 /** Returns the bytes that `tableBytes` counts for a table's index entries beyond their payload. */
-export function indexOverheadBytes(table: Table): number {
+export function indexOverheadBytes(table: PlannedTable): number {
   const entries = table.size === undefined ? (table.rows?.value.mid ?? 0) * indexCount(table) : 0;
   return entries * (indexEntryBytes.mid - indexPayloadBytes);
 }
 
 /** Returns a mean size over all rows of the tables, or undefined if no table gives one. */
 export function meanOverRows(
-  tables: readonly Table[],
-  bytesOf: (table: Table) => Interval | undefined,
+  tables: readonly PlannedTable[],
+  bytesOf: (table: PlannedTable) => Interval | undefined,
 ): Interval | undefined {
   const sized = tables.flatMap((table) => {
     const bytes = bytesOf(table);

@@ -4,13 +4,13 @@ import { sum } from '../../../base/collections/sum';
 import { message, tr } from '../../../base/messages/message';
 import { exactly, type Interval } from '../../../base/units/quantity';
 import type { GivenValue } from '../../../engines/formula/sheet';
-import type { Table } from '../../../input/formats/plan/plan';
+import type { PlannedTable } from '../../../input/formats/plan/plan';
 import { assumptionTexts, sources } from '../assumptions';
-import { givenValue, type Inputs } from '../given';
+import { type GivenInputs, givenValue } from '../given';
 import { atEachEnd, sumIntervals, times } from '../intervals';
 import { indexedRowBytes, isClustered, meanOverRows, tableBytes, typicalRowBytes } from './bytes';
 import { hotTables } from './hot-table';
-import type { RegionLimits, SizedTable } from './regions';
+import type { RegionSizing, SizedTable } from './regions';
 
 const messages = {
   hotRowId: tr(
@@ -27,10 +27,10 @@ const messages = {
  */
 export function tableInputs(
   tables: readonly SizedTable[],
-  { regionBytes, mergeBytes }: RegionLimits,
+  { regionBytes, mergeBytes }: RegionSizing,
   tableCount = 0,
   keyBytes = exactly(0),
-): Inputs {
+): GivenInputs {
   // TiDB gives each table a Region, which it keeps unless PD merges Regions across tables.
   const unlistedRegions = mergeBytes ? 0 : Math.max(0, tableCount - tables.length);
   const parts = tables.flatMap(({ rows, indexes }) => [rows, indexes]);
@@ -74,7 +74,7 @@ function minRegions({ table, rows }: SizedTable): number {
 /** Returns a mean size over all rows of the tables, or a typical row size if no table gives one. */
 function meanOrTypical(
   tables: readonly SizedTable[],
-  bytesOf: (table: Table) => Interval | undefined,
+  bytesOf: (table: PlannedTable) => Interval | undefined,
 ): GivenValue {
   const mean = meanOverRows(
     tables.map(({ table }) => table),
@@ -84,7 +84,7 @@ function meanOrTypical(
 }
 
 /** Returns the inputs for TiFlash, which stores the rows but no indexes. */
-function tiflashInputs(tables: readonly SizedTable[]): Inputs['given'] {
+function tiflashInputs(tables: readonly SizedTable[]): GivenInputs['given'] {
   const replicatedTables = tables.flatMap(({ table: { rows, row, tiflash }, rows: rowsPart }) => {
     const bytes =
       rows === undefined || row === undefined ? exactly(rowsPart.bytes) : times(rows.value, row.value);

@@ -6,12 +6,12 @@ import type { Demand } from '../demand';
 import { givenValue } from '../given';
 import { regionSizes } from '../subject';
 import { workloadInputs } from '../workload';
-import type { RegionLimits } from './regions';
+import type { RegionSizing } from './regions';
 
 /** Returns the sheet with other limits. A measured number of Regions stays as it is. */
 export function sheetUnder(
   { subject, sheet }: Demand,
-  limitsOf: (own: RegionLimits) => Partial<RegionLimits>,
+  limitsOf: (own: RegionSizing) => Partial<RegionSizing>,
 ) {
   const { cluster, plan, measured, regionBytes, copies } = subject;
   const own = regionSizes(cluster, regionBytes, copies);

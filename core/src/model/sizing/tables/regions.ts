@@ -1,10 +1,10 @@
 /** Computes the keys and Regions of each table's rows and indexes. */
 
 import { sum } from '../../../base/collections/sum';
-import type { Table } from '../../../input/formats/plan/plan';
+import type { PlannedTable } from '../../../input/formats/plan/plan';
 import { indexCount, indexEntryBytes, tableBytes, typicalRowBytes, withRowsOfSize } from './bytes';
 
-export interface RegionLimits {
+export interface RegionSizing {
   readonly regionBytes: number;
   /** The number of keys at which a Region is split, even if it is smaller than `regionBytes`. */
   readonly regionKeys: number;
@@ -23,7 +23,7 @@ export interface TablePart {
 }
 
 export interface SizedTable {
-  readonly table: Table;
+  readonly table: PlannedTable;
   /** The table's name, or its position in the list if the plan gives no name. */
   readonly name: string;
   readonly rows: TablePart;
@@ -41,23 +41,23 @@ export const mergedSizeFactor = 1.6;
  * scaled down. Any remainder is divided among the tables whose size is unknown.
  */
 export function sizedTables(
-  tables: readonly Table[],
+  tables: readonly PlannedTable[],
   dataBytes: number | undefined,
-  limits: RegionLimits,
+  limits: RegionSizing,
 ): SizedTable[] {
   const sizes = tables.map((table) => tableBytes(table)?.mid);
   const knownBytes = sum(sizes.map((size) => size ?? 0));
   const totalBytes = dataBytes ?? knownBytes;
   const scale = knownBytes > totalBytes ? totalBytes / knownBytes : 1;
   // Each partition has one key range for its rows, and one for each index.
-  const rangeCountOf = (table: Table) => (table.partitions?.value ?? 1) * (1 + indexCount(table));
+  const rangeCountOf = (table: PlannedTable) => (table.partitions?.value ?? 1) * (1 + indexCount(table));
   const unsizedRanges = sum(tables.filter((_, index) => sizes[index] === undefined).map(rangeCountOf));
   const bytesPerUnsizedRange = Math.max(0, totalBytes - knownBytes) / Math.max(1, unsizedRanges);
   return tables.map(withRowsOfSize).map((table, index) => {
     const part = (
       entriesPerRow: number,
       entryBytes: number | undefined,
-      partLimits: RegionLimits,
+      partLimits: RegionSizing,
     ): TablePart => {
       const ranges = entriesPerRow * (table.partitions?.value ?? 1);
       const keys = table.rows === undefined ? undefined : entriesPerRow * table.rows.value.mid * scale;
@@ -83,7 +83,7 @@ export function sizedTables(
  * Returns the number of Regions in `ranges` key ranges. Each range starts with one Region, which is split by bytes or
  * keys. PD merges small Regions, also across tables.
  */
-function regionsOf(ranges: number, bytes: number, keys: number, limits: RegionLimits): number {
+function regionsOf(ranges: number, bytes: number, keys: number, limits: RegionSizing): number {
   const { regionBytes, regionKeys, mergeBytes } = limits;
   const fullRegions = Math.max(bytes / regionBytes, keys / regionKeys);
   const isMerged =

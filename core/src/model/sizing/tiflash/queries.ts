@@ -3,7 +3,7 @@
 import type { Override } from '../../../engines/formula/sheet';
 import type { AnalyticQuery, Plan } from '../../../input/formats/plan/plan';
 import { sources } from '../assumptions';
-import type { End } from '../intervals';
+import type { IntervalEnd } from '../intervals';
 
 /** The keys of the plan's `observed` section that measure TiFlash, each with the resource that it measures. */
 export const tiflashMeasures = [
@@ -29,11 +29,11 @@ export function hasTiflashQueries(plan: Plan | undefined): boolean {
 export function analyticOverrides(plan: Plan | undefined): Override[] {
   const queries = plan?.workload.analytics ?? [];
   if (queries.length === 0) return [];
-  const averageTerms = (end: End) =>
+  const averageTerms = (end: IntervalEnd) =>
     queries.flatMap((query) =>
       query.perHour ? `${query.perHour.value[end]} * ${cpuTimeOf(query, end)} / (1 h)` : [],
     );
-  const deadlineTerms = (end: End) =>
+  const deadlineTerms = (end: IntervalEnd) =>
     queries.flatMap((query) =>
       query.within
         ? `${query.atOnce?.value ?? 1} * ${cpuTimeOf(query, end)} / (${query.within.value.mid / 1000} s)`
@@ -48,17 +48,17 @@ export function analyticOverrides(plan: Plan | undefined): Override[] {
 /** Returns an override of the formula `name`, whose expression joins the terms. Without terms, the list is empty. */
 function overrideFromTerms(
   name: string,
-  termsAt: (end: End) => string[],
+  termsAt: (end: IntervalEnd) => string[],
   join: (terms: string[]) => string,
 ): Override[] {
   if (termsAt('mid').length === 0) return [];
-  const expressionAt = (end: End) => `${join(termsAt(end))} * 1 cores`;
+  const expressionAt = (end: IntervalEnd) => `${join(termsAt(end))} * 1 cores`;
   const [low, mid, high] = [expressionAt('low'), expressionAt('mid'), expressionAt('high')];
   return [{ name, expression: low === high ? mid : { low, mid, high }, source: sources.plan }];
 }
 
 /** Returns the CPU time of one query as an expression. */
-function cpuTimeOf({ cpuTime, rows, costPerQuery }: AnalyticQuery, end: End): string {
+function cpuTimeOf({ cpuTime, rows, costPerQuery }: AnalyticQuery, end: IntervalEnd): string {
   if (cpuTime !== undefined) return `${cpuTime.value[end] / 1000} s`;
   // The formulas give the scan time for a million rows.
   return `${(rows?.value[end] ?? 0) / 1e6} * ${costPerQuery?.value ?? 'typical'}_scan_time * scan_time_error`;

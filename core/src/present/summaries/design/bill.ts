@@ -6,7 +6,7 @@
 import { formatIn, type Language, tr } from '../../../base/messages/message';
 import { joinList, punctuation } from '../../../base/messages/punctuation';
 import { printShare } from '../../../base/units/print';
-import type { Design, Purchase } from '../../../model/results/design-result';
+import type { Design, DesignPurchase } from '../../../model/results/design-result';
 import { countedName } from '../../../model/sizing/components';
 import { serviceCosts } from '../service-costs';
 
@@ -39,7 +39,7 @@ export function purchaseNotes(
 ): string[] {
   if (firstPurchase === undefined || laterPurchases.length === 0) return [];
   const format = formatIn(language);
-  const addedNodesText = ({ nodes }: Purchase) =>
+  const addedNodesText = ({ nodes }: DesignPurchase) =>
     joinList(
       nodes
         .filter((group) => group.added > 0)

@@ -4,7 +4,7 @@ import { waitSentences } from '../../../answers/network/application-waits';
 import { groupBy } from '../../../base/collections/maps';
 import { message, tr } from '../../../base/messages/message';
 import { paragraph } from '../../../base/messages/punctuation';
-import { type DesignResult, type Guess, shownDesigns } from '../../../model/results/design-result';
+import { type DesignGuess, type DesignResult, shownDesigns } from '../../../model/results/design-result';
 import type { Remark } from '../../../model/results/statements/remark';
 import type { Statement } from '../../summary';
 import { statementsOf } from '../parts';
@@ -80,8 +80,8 @@ const maxGuesses = 2;
  * Returns the guesses that would raise the bill most, first those for which the design keeps no margin. They are
  * weighed for the recommended design, so they say nothing about another.
  */
-export function costlyGuesses({ guesses, written }: DesignResult): Guess[] {
-  const lacksMargin = ({ hasNoMargin }: Guess) => Number(hasNoMargin ?? false);
+export function costlyGuesses({ guesses, written }: DesignResult): DesignGuess[] {
+  const lacksMargin = ({ hasNoMargin }: DesignGuess) => Number(hasNoMargin ?? false);
   return guesses
     .filter(({ costPerMonth }) => !written && costPerMonth > 0)
     .sort((a, b) => lacksMargin(b) - lacksMargin(a) || b.costPerMonth - a.costPerMonth)

@@ -2,11 +2,11 @@
 
 import { type Template, tr } from '../../../base/messages/message';
 import type { SimulateResult } from '../../../model/results/results';
-import type { RepairObstacle } from '../blocked-repair';
+import type { RepairBlock } from '../blocked-repair';
 
 /** `block` is the kind of obstacle, which selects the short phrase in a summary. `why` explains it. */
 interface Reason {
-  readonly block: RepairObstacle;
+  readonly block: RepairBlock;
   readonly why: Template;
 }
 

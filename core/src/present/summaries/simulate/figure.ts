@@ -6,17 +6,21 @@ import type { KeyFigure } from '../../key-figure';
 import type { Statement } from '../../summary';
 
 /** The rank is set only for a figure that never earns a place. */
-export interface Reading extends Pick<Statement, 'text' | 'note' | 'status' | 'rank'> {
+export interface FigureReading extends Pick<Statement, 'text' | 'note' | 'status' | 'rank'> {
   /** The same in few words, for a page. It has the figure's label and status, unless it states its own. */
   readonly large: Pick<KeyFigure, 'value'> & Partial<KeyFigure>;
 }
 
-export interface Figure extends Statement {
+export interface SimulationFigure extends Statement {
   readonly large: KeyFigure;
 }
 
 /** Returns the figure of a topic, or undefined if there is nothing to report. */
-export function figureOf(topic: Topic, title: Template, reading: Reading | undefined): Figure | undefined {
+export function figureOf(
+  topic: Topic,
+  title: Template,
+  reading: FigureReading | undefined,
+): SimulationFigure | undefined {
   const label = message(title);
   return (
     reading && {

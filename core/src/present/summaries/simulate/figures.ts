@@ -8,7 +8,7 @@ import { hasOnlySlowDisks, usualDowntimeMs } from '../../../model/results/simula
 import type { WritesResult } from '../../../model/results/simulation/writes-result';
 import type { Statement } from '../../summary';
 import { shareWithoutQuorumAtEnd } from './block-reason';
-import { type Figure, figureOf, type Reading } from './figure';
+import { type FigureReading, figureOf, type SimulationFigure } from './figure';
 import { loadFigure } from './load';
 import { failingNote } from './network';
 import { operationsFigure, repairFigure, unneededRepairFigure } from './repair';
@@ -64,7 +64,7 @@ const clauses = {
 };
 
 /** A verdict that depends on an unknown load names that as an assumption, so this figure waits for `--all`. */
-const unknownLoad: Reading = {
+const unknownLoad: FigureReading = {
   text: message(messages.unknown),
   note: message(tr('the QPS or the cores are not given')),
   rank: 'detail',
@@ -82,7 +82,7 @@ export const maxFigures = 4;
 const dataOperations: readonly string[] = ['write', 'delete', 'drop', 'split'];
 
 /** Returns all figures in their usual order. */
-export function simulateFigures(result: SimulateResult): Figure[] {
+export function simulateFigures(result: SimulateResult): SimulationFigure[] {
   const { writes } = result;
   return (writes ? figuresWithWrites(result, writes) : plainFigures(result)).flatMap((one) => one ?? []);
 }
@@ -100,7 +100,7 @@ export function figureStatements(result: SimulateResult): Statement[] {
   }));
 }
 
-function plainFigures(result: SimulateResult): (Figure | undefined)[] {
+function plainFigures(result: SimulateResult): (SimulationFigure | undefined)[] {
   const { failure, operations } = result;
   const repair = repairFigure(result);
   const showsOperations = operations.length > 0 && (repair === undefined || failure === '');
@@ -114,7 +114,7 @@ function plainFigures(result: SimulateResult): (Figure | undefined)[] {
   ];
 }
 
-function figuresWithWrites(result: SimulateResult, writes: WritesResult): (Figure | undefined)[] {
+function figuresWithWrites(result: SimulateResult, writes: WritesResult): (SimulationFigure | undefined)[] {
   const { accepted, hottest, disk, regions, catchUp } = writeFigures(result, writes);
   const operations = result.operations.filter(({ what }) => !dataOperations.includes(what));
   const hasFailure = result.failure !== '';
@@ -147,13 +147,13 @@ function figuresWithWrites(result: SimulateResult, writes: WritesResult): (Figur
   ];
 }
 
-function downtimeFigure(result: SimulateResult): Figure | undefined {
+function downtimeFigure(result: SimulateResult): SimulationFigure | undefined {
   const label = hasOnlySlowDisks(result) ? messages.slowWrites : messages.downtime;
   return figureOf('downtime', label, downtimeOf(result));
 }
 
 /** Returns the downtime as the application sees it, which is what `objectives.rto` limits. */
-function downtimeOf(result: SimulateResult): Reading {
+function downtimeOf(result: SimulateResult): FigureReading {
   const { client, verdict, unplaced, outage, outcome, cut, withoutProxyMs = 0 } = result;
   const { recoveredMs, longestMs, errors } = client;
   // The clients count as recovered while a tiny share of the requests fails, but that data stays offline.
@@ -209,9 +209,9 @@ function downtimeOf(result: SimulateResult): Reading {
   return { text, status, note: namesGoal ? wanted : undefined, large };
 }
 
-function lossOf(result: SimulateResult): Reading {
+function lossOf(result: SimulateResult): FigureReading {
   const { lost, recovery, drAutoSync, outage } = result;
-  const warning = (text: Template, value: Template, note: Template, part = 0): Reading => {
+  const warning = (text: Template, value: Template, note: Template, part = 0): FigureReading => {
     const share = printShare(part);
     return {
       text: message(text, { share }),

@@ -8,7 +8,7 @@ import { resourceNames } from '../../../model/results/resource';
 import type { LoadResult, SimulateResult } from '../../../model/results/results';
 import type { Statement } from '../../summary';
 import { statementsOf } from '../parts';
-import type { Figure } from './figure';
+import type { SimulationFigure } from './figure';
 
 const messages = {
   resource: tr('{scope}’s {resource}'),
@@ -94,7 +94,7 @@ export function loadStatements(result: SimulateResult): Statement[] {
 }
 
 /** Returns the figure of the busiest resource. There is none if the load is unknown. */
-export function loadFigure(result: SimulateResult): Figure | undefined {
+export function loadFigure(result: SimulateResult): SimulationFigure | undefined {
   const busiest = peakLoad(result);
   if (busiest === undefined) return undefined;
   const { scope, resource, before, peak } = busiest;

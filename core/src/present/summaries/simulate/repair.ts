@@ -8,7 +8,7 @@ import type { SimulateResult } from '../../../model/results/results';
 import type { Statement } from '../../summary';
 import { statementsOf } from '../parts';
 import { repairBlock, shareWithoutQuorumAtEnd } from './block-reason';
-import { type Figure, figureOf, type Reading } from './figure';
+import { type FigureReading, figureOf, type SimulationFigure } from './figure';
 import { failedDomains } from './network';
 
 const messages = {
@@ -80,7 +80,7 @@ const clauses = {
 };
 
 /** Returns the figure for a failure that needs no repair. It says so if a store that was down before needs one. */
-export function unneededRepairFigure(result: SimulateResult): Figure | undefined {
+export function unneededRepairFigure(result: SimulateResult): SimulationFigure | undefined {
   const status = markOf(result, 'repair');
   const text = message(status === undefined ? messages.notNeeded : messages.earlier);
   const large = status ? { value: message(few.needed), note: message(few.earlier) } : { value: text };
@@ -88,11 +88,11 @@ export function unneededRepairFigure(result: SimulateResult): Figure | undefined
 }
 
 /** Returns the figure of the repair, or undefined if no replica had to be rebuilt. */
-export function repairFigure(result: SimulateResult): Figure | undefined {
+export function repairFigure(result: SimulateResult): SimulationFigure | undefined {
   return figureOf('repair', messages.repair, repairOf(result) ?? repairBehindCut(result));
 }
 
-function repairBehindCut({ cut }: SimulateResult): Reading | undefined {
+function repairBehindCut({ cut }: SimulateResult): FigureReading | undefined {
   if (cut?.repair === undefined) return undefined;
   const { startsMs, isCertain } = cut.repair;
   if (startsMs === null)
@@ -107,10 +107,10 @@ function repairBehindCut({ cut }: SimulateResult): Reading | undefined {
   };
 }
 
-function repairOf(result: SimulateResult): Reading | undefined {
+function repairOf(result: SimulateResult): FigureReading | undefined {
   const { repair, healsMs, horizonMs, curve, outcome } = result;
   const status = markOf(result, 'repair');
-  const timed = (template: Template, ms: number, large: Reading['large']) => ({
+  const timed = (template: Template, ms: number, large: FigureReading['large']) => ({
     text: message(template, { time: printDuration(ms) }),
     status,
     large,
@@ -176,7 +176,7 @@ function repairOf(result: SimulateResult): Reading | undefined {
 }
 
 /** Returns the note of a time that rests on an assumed amount of data. */
-function assumedAmount({ timeAssumes, stores }: SimulateResult): Partial<Reading['large']> {
+function assumedAmount({ timeAssumes, stores }: SimulateResult): Partial<FigureReading['large']> {
   if (timeAssumes === undefined) return {};
   const bytes = stores.reduce((sum, { role, before }) => sum + (role === 'tikv' ? before.usedBytes : 0), 0);
   return {
@@ -186,7 +186,7 @@ function assumedAmount({ timeAssumes, stores }: SimulateResult): Partial<Reading
 }
 
 /** Says how many of the Regions that lost a replica have it back when the disks are too full for more. */
-function stuckRepair({ curve, steps }: SimulateResult): Reading['large'] {
+function stuckRepair({ curve, steps }: SimulateResult): FigureReading['large'] {
   const lacking = curve.map(({ underReplicated }) => underReplicated);
   const repaired = 1 - (lacking.at(-1) ?? 0) / Math.max(...lacking);
   const stop = steps.findLast(({ kind }) => kind === 'blocked');
@@ -206,7 +206,7 @@ function awaitedPart([domain, ...others]: readonly string[]): Wording | undefine
     : undefined;
 }
 
-export function operationsFigure(result: SimulateResult): Figure | undefined {
+export function operationsFigure(result: SimulateResult): SimulationFigure | undefined {
   const { operations } = result;
   const unfinished = operations.find(({ endsMs }) => endsMs === null);
   const endsMs = operations.reduce((last, operation) => Math.max(last, operation.endsMs ?? 0), 0);

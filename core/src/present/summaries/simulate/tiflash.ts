@@ -10,7 +10,7 @@ import type { SimulateResult } from '../../../model/results/results';
 import type { SimulatedStore } from '../../../model/results/simulation/store-result';
 import { remarksOf } from '../../../model/results/statements/remark';
 import { repairBlock } from './block-reason';
-import { type Figure, figureOf, type Reading } from './figure';
+import { type FigureReading, figureOf, type SimulationFigure } from './figure';
 
 const messages = {
   label: tr('TiFlash'),
@@ -41,11 +41,11 @@ export const tiflashNodeNames: Readonly<Record<Exclude<SimulatedStore['role'], '
 };
 
 /** Returns TiFlash's state at the moment with the fewest running nodes. Returns undefined if no TiFlash is affected. */
-export function tiflashFigure(result: SimulateResult): Figure | undefined {
+export function tiflashFigure(result: SimulateResult): SimulationFigure | undefined {
   return figureOf('tiflash', messages.label, tiflashState(result));
 }
 
-function tiflashState(result: SimulateResult): Reading | undefined {
+function tiflashState(result: SimulateResult): FigureReading | undefined {
   const { stores, absences } = result;
   const nodes = stores.flatMap(({ role, address, before }) =>
     role === 'tikv' ? [] : { role, address, before },

@@ -7,7 +7,7 @@ import { hasKnownDisks } from '../../../model/results/simulation/disk-fill';
 import type { WriteLimit, WritesResult } from '../../../model/results/simulation/writes-result';
 import type { Statement } from '../../summary';
 import { statementsOf } from '../parts';
-import { figureOf, type Reading } from './figure';
+import { type FigureReading, figureOf } from './figure';
 
 const messages = {
   accepted: tr('Writes accepted'),
@@ -141,7 +141,7 @@ export function writeCauses(result: SimulateResult): Statement[] {
   ];
 }
 
-function acceptedOf({ series = [] }: SimulateResult, writes: WritesResult): Reading {
+function acceptedOf({ series = [] }: SimulateResult, writes: WritesResult): FigureReading {
   const { offeredBytes, acceptedBytes, limit, growth } = writes;
   const bytes = { offered: printBytes(offeredBytes), accepted: printBytes(acceptedBytes) };
   if (limit === null) {
@@ -166,7 +166,10 @@ function acceptedOf({ series = [] }: SimulateResult, writes: WritesResult): Read
  * Returns the share of the writes whose leader is on the busiest store. The share is averaged over time and weighted
  * by bytes, so that a short peak does not dominate.
  */
-function hottestOf({ series = [], stores }: SimulateResult, { hot }: WritesResult): Reading | undefined {
+function hottestOf(
+  { series = [], stores }: SimulateResult,
+  { hot }: WritesResult,
+): FigureReading | undefined {
   let [hottestStoreBytes, totalBytes] = [0, 0];
   for (const [index, { tMs, written, hottest: hottestShare }] of series.entries()) {
     const intervalBytes = written * ((series[index + 1]?.tMs ?? tMs) - tMs);
@@ -191,7 +194,7 @@ function hottestOf({ series = [], stores }: SimulateResult, { hot }: WritesResul
 function diskOf(
   result: SimulateResult,
   { lowSpaceMs, fullMs, growth, keptLog, limit }: WritesResult,
-): Reading {
+): FigureReading {
   if (!hasKnownDisks(result))
     return {
       text: message(messages.unknown),
@@ -228,7 +231,7 @@ function fillChange({ series = [] }: SimulateResult, namesPeak: boolean): Messag
   return message(args.from.text === args.to.text ? messages.staysAt : messages.goes, args);
 }
 
-function regionsOf({ splits = 0, merges = 0, series = [] }: SimulateResult): Reading | undefined {
+function regionsOf({ splits = 0, merges = 0, series = [] }: SimulateResult): FigureReading | undefined {
   if (Math.round(splits) + Math.round(merges) === 0) return undefined;
   const count = (value = 0) => printNumber(Math.round(value));
   return {

@@ -5,7 +5,7 @@ import { punctuation } from '../../../base/messages/punctuation';
 import { addDays, daysBetween } from '../../../base/units/day';
 import { printNumber } from '../../../base/units/print';
 import { printDay } from '../../../base/units/print-day';
-import type { Purchase } from '../../../model/results/remedy';
+import type { PurchaseLine } from '../../../model/results/remedy';
 import { resourceNames } from '../../../model/results/resource';
 import { deadlineName, dueText } from '../../../model/results/size/dates';
 import type { SizeResult } from '../../../model/results/size-result';
@@ -31,7 +31,7 @@ const messages = {
  * Returns one row for each purchase, or undefined without any. A column that no row fills is left out.
  */
 export function ordersTable(
-  purchases: readonly Purchase[],
+  purchases: readonly PurchaseLine[],
   { today, currency = 'USD' }: Pick<SizeResult, 'today' | 'currency'>,
   language: Language,
 ): Table | undefined {
@@ -68,7 +68,7 @@ export function ordersTable(
 
 /** Says when a purchase is needed, for which event and until when. It is empty if the day to order says all. */
 function neededText(
-  { daysLeft, daysToOrder, neededBy, until, event }: Purchase,
+  { daysLeft, daysToOrder, neededBy, until, event }: PurchaseLine,
   today: string | undefined,
   language: Language,
 ): string {
@@ -83,7 +83,7 @@ function neededText(
 }
 
 /** Returns true if the table says more than a headline with the first order does. */
-export function hasSchedule(purchases: readonly Purchase[]): boolean {
+export function hasSchedule(purchases: readonly PurchaseLine[]): boolean {
   return purchases.some(
     ({ daysLeft, daysToOrder, neededBy, earliest, until, event }) =>
       Math.max(0, daysLeft) !== Math.max(0, purchases[0]?.daysLeft ?? 0) ||

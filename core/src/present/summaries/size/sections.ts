@@ -8,7 +8,13 @@ import { punctuation } from '../../../base/messages/punctuation';
 import { printHardwareBytes, printNumber } from '../../../base/units/print';
 import { countAfter } from '../../../model/results/proposal/saving';
 import { type Resource, resourceNames } from '../../../model/results/resource';
-import type { Figure, Holding, Need, NodeMachine, SizeResult } from '../../../model/results/size-result';
+import type {
+  CapacityStatement,
+  Figure,
+  Need,
+  NodeMachine,
+  SizeResult,
+} from '../../../model/results/size-result';
 import { asSentence } from '../../screen';
 import type { Section } from '../../summary';
 import { memoryRowsSection } from '../memory/rows';
@@ -169,7 +175,11 @@ function arithmeticSections(result: SizeResult, language: Language): BasisSectio
 }
 
 /** Returns how much data the nodes hold, or how many queries they serve, with one line for each step. */
-function holdingSteps({ holdings = [] }: SizeResult, of: Holding['of'], language: Language): Section {
+function holdingSteps(
+  { holdings = [] }: SizeResult,
+  of: CapacityStatement['of'],
+  language: Language,
+): Section {
   const items = holdings
     .filter((holding) => holding.of === of)
     .map(({ component, titles: [title = ''], arithmetic }) => ({

@@ -8,7 +8,7 @@ import type { UsualDowntime } from '../../../model/results/report';
 import type { FailureResult, SurviveResult } from '../../../model/results/results';
 import { type FailureState, recoveryOf, serviceBreach } from '../../../model/results/state';
 import type { KeyFigure } from '../../key-figure';
-import type { Level } from './level';
+import type { LevelFailures } from './level';
 
 const messages = {
   survives: tr('Survives the loss of'),
@@ -47,14 +47,19 @@ const stateWords: Readonly<Record<FailureState, Template>> = {
 /** Returns a figure for the finest level and one for the coarsest, then the downtime, and a year or a pair of losses. */
 export function surviveKeyFigures(
   result: SurviveResult,
-  levels: readonly Level[],
+  levels: readonly LevelFailures[],
   downtime: UsualDowntime | undefined,
 ): KeyFigure[] {
   const [finest] = levels;
   const outageMs = result.yearly?.outageMs ?? undefined;
   // A loss that the cluster need not survive is no trouble, so it has no colour.
   const isTrouble = result.outcome.status === 'failed';
-  const ofLevel = (label: Template, { name }: Level, worst: WorstFailure | undefined, counts: boolean) =>
+  const ofLevel = (
+    label: Template,
+    { name }: LevelFailures,
+    worst: WorstFailure | undefined,
+    counts: boolean,
+  ) =>
     worst &&
     lossFigure(
       `${label === messages.one ? 'one' : 'two'}-${name}`,
@@ -83,7 +88,7 @@ export function surviveKeyFigures(
 /** Returns the coarsest level of which the cluster survives any one loss, or else the effect of the smallest fatal loss. */
 export function survivalFigure(
   result: SurviveResult,
-  levels: readonly Level[],
+  levels: readonly LevelFailures[],
   downtime: UsualDowntime | undefined,
 ): KeyFigure | undefined {
   const survived = survivedLevel(levels);
@@ -118,7 +123,7 @@ export function survivalFigure(
 }
 
 /** Returns the coarsest level up to which every single loss is survived, if need be by the zones of the subnets. */
-export function survivedLevel(levels: readonly Level[]): Level | undefined {
+export function survivedLevel(levels: readonly LevelFailures[]): LevelFailures | undefined {
   const firstOther = levels.findIndex(
     ({ one }) => one === undefined || !['ok', 'warning'].includes(markOfLoss(one.example)),
   );

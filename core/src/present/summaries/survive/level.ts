@@ -7,7 +7,7 @@ import type { FailureResult } from '../../../model/results/results';
  * The failures of one level across all data classes. `one` is the worst loss of a single domain, and `two` is the worst
  * loss of two domains.
  */
-export interface Level<Failure = FailureResult> {
+export interface LevelFailures<Failure = FailureResult> {
   readonly name: string;
   readonly failures: readonly Failure[];
   readonly one: WorstFailure<Failure> | undefined;

@@ -9,7 +9,12 @@ import { joinList, punctuation } from '../../../base/messages/punctuation';
 import { printShare } from '../../../base/units/print';
 import { levelWord, partName } from '../../../model/results/names';
 import { type Overload, overloadMessage } from '../../../model/results/overload';
-import type { CutResult, FailureResult, LevelResult, SurviveResult } from '../../../model/results/results';
+import type {
+  FailureResult,
+  FatalLossResult,
+  LevelResult,
+  SurviveResult,
+} from '../../../model/results/results';
 import { recoveryOf, serviceBreach } from '../../../model/results/state';
 import type { Cell, Section } from '../../summary';
 import { repairCell, repairNote, serviceCell, withFileDoubt } from '../failure-cells';
@@ -144,7 +149,7 @@ function joinDomainNames(domains: readonly string[]): string {
 /**
  * Formats the share of the TiDB servers that are still up. It is a range if the location of some servers is unknown.
  */
-function tidbLeft({ service: { tidb, tidbUnknown = 0 } }: CutResult, language: Language): string {
+function tidbLeft({ service: { tidb, tidbUnknown = 0 } }: FatalLossResult, language: Language): string {
   return render(shareRange(tidb, tidb + tidbUnknown), language);
 }
 
@@ -155,7 +160,7 @@ function shareRange(low: number, high: number): Message {
     : message(tr('{low} to {high}'), { low: printShare(low), high: printShare(high) });
 }
 
-function cutSection(cuts: readonly CutResult[], language: Language): Section {
+function cutSection(cuts: readonly FatalLossResult[], language: Language): Section {
   const format = formatIn(language);
   return {
     id: 'cuts',

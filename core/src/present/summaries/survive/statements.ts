@@ -17,7 +17,7 @@ import {
   stepStatements,
 } from '../parts';
 import { yearlyStatements } from '../yearly';
-import type { Level } from './level';
+import type { LevelFailures } from './level';
 import { linkStatements, linkSteps } from './links';
 
 const messages = {
@@ -59,7 +59,7 @@ const safetyStatus = { safe: 'ok', unsafe: 'failed', unknown: 'unknown' } as con
 
 export function surviveStatements(
   result: SurviveResult,
-  levels: readonly Level[],
+  levels: readonly LevelFailures[],
   options: SummaryOptions,
 ): Statement[] {
   const { outcome, safety, now, verdict, classes = [] } = result;
@@ -186,9 +186,13 @@ function downNames({ safety, down = [] }: SurviveResult) {
 }
 
 /** Returns the next steps to suggest. The commands built here only read, so their effect on the cluster needs no check. */
-function nextSteps(result: SurviveResult, levels: readonly Level[], options: SummaryOptions): Statement[] {
+function nextSteps(
+  result: SurviveResult,
+  levels: readonly LevelFailures[],
+  options: SummaryOptions,
+): Statement[] {
   const { outcome, safety, next } = result;
-  const step = (command: 'simulate' | 'size' | 'why', path?: string, level?: Level) => {
+  const step = (command: 'simulate' | 'size' | 'why', path?: string, level?: LevelFailures) => {
     const failFlag = path === undefined ? [] : ['--fail', [...(safety?.down ?? []), path].join(',')];
     const domain = partName(calledAs(level?.name, path ?? ''), { withLevel: level?.name !== 'Pod' });
     const title = formatIn(options.language)(messages[command], { domain });

@@ -7,7 +7,7 @@ import { remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
 import { matchesConstraints } from '../../../engines/placement/label-constraint';
 import { type Peer, type Region, revisedRegion } from '../../../engines/placement/model/region';
-import type { Rule } from '../../../engines/placement/model/rule';
+import type { PdRule } from '../../../engines/placement/model/rule';
 import type { Store } from '../../../engines/placement/model/store';
 import { defaultRules } from '../../../engines/placement/rules/default-rules';
 import { noStore } from '../../../engines/placement/settle/rows';
@@ -18,7 +18,7 @@ import { withoutPeersOfUnknownRules } from '../../../model/description/open-peer
 import { initialSize, type RegionScale } from '../holdings';
 import { type ClassToSample, type EmptyStores, emptyStores, samplingOf } from './sampled';
 
-export interface Layout {
+export interface RegionLayout {
   readonly regions: readonly Region[];
   /** The number of real Regions that one of these Regions represents. 1 if the layout has all Regions. */
   readonly weight: number;
@@ -48,10 +48,10 @@ export function sampleSize(stores: number): number {
  * Caches the layouts by their number of Regions, because the commands `size`, `survive` and `simulate` need the same
  * layout.
  */
-const layoutCache = remembered((_: Description) => new Map<number, Layout>());
+const layoutCache = remembered((_: Description) => new Map<number, RegionLayout>());
 
 /** Returns about `maxRegions` Regions, numbered from 1, with at least one of each class. Yields every few milliseconds. */
-export function* layingOut(described: Description, maxRegions: number): Generator<void, Layout> {
+export function* layingOut(described: Description, maxRegions: number): Generator<void, RegionLayout> {
   const count = Math.min(maxRegions, described.data.regions);
   const layout = layoutCache(described).get(count) ?? (yield* newLayout(described, count));
   layoutCache(described).set(count, layout);
@@ -61,7 +61,7 @@ export function* layingOut(described: Description, maxRegions: number): Generato
 /** Rounding to whole Regions changes a class with at least this many by at most 4 %. */
 const minRoundedRegions = 25;
 
-function* newLayout(described: Description, count: number): Generator<void, Layout> {
+function* newLayout(described: Description, count: number): Generator<void, RegionLayout> {
   const { regions, data } = described;
   const weight = data.regions / count;
   if (regions?.isWhole === true) {
@@ -136,7 +136,7 @@ function emptyClusterOf(described: Description): EmptyStores {
 export function rulesInForce(
   { classes, stores, view }: Description,
   dataClass: Pick<DataClass, 'rules'>,
-): readonly Rule[] {
+): readonly PdRule[] {
   const hasVoter = ({ rules }: Pick<DataClass, 'rules'>) =>
     rules.some(
       ({ role, labelConstraints }) =>
@@ -199,7 +199,7 @@ export function regionMib({ stores, data, dumps }: Description): number {
 }
 
 /** Returns the size of each Region of a layout, as a multiple of the usual size. */
-export function initialSizesOf({ regions, classes, sizes }: Layout): RegionScale[] {
+export function initialSizesOf({ regions, classes, sizes }: RegionLayout): RegionScale[] {
   return regions.map(({ id }) => {
     const scale = sizes?.[classes[id - 1] ?? 0] ?? 1;
     return scale === 1 ? initialSize : { regions: scale, bytes: scale };

@@ -6,7 +6,7 @@ import type { Place } from '../../../base/text/tree/node';
 import { tableMatcher } from '../../../input/cluster/table-names';
 import type { DoEvent } from '../../../input/formats/scenario/scenario';
 import type { Description } from '../../../model/description/describe';
-import type { DataChange } from './script';
+import type { ScriptedDataChange } from './script';
 
 const messages = {
   noTables: tr('The plan file has no tables. Describe {table} under `workload.tables`.'),
@@ -19,7 +19,7 @@ const messages = {
 
 /** The change, or the key that the event lacks, or a problem with its table. */
 export type DataChangeResult =
-  DataChange | { readonly lacks: string } | { readonly at: Place; readonly problem: Message };
+  ScriptedDataChange | { readonly lacks: string } | { readonly at: Place; readonly problem: Message };
 
 /**
  * Returns an event's data change, or undefined if it has none. `dropped` has the names of the tables that earlier

@@ -15,8 +15,8 @@ import {
   type LinkedLayout,
   linksIn,
   namedParts,
+  type PartitionSide,
   restOf,
-  type Side,
 } from '../../../model/description/failures/partitions';
 import type { Node } from '../../../model/description/nodes';
 import { guessedMachines } from '../../../model/description/nodes';
@@ -179,7 +179,7 @@ function buildFailureStep(
   how: FailureMode,
   located: (domain: FailedDomain) => FailedDomain,
 ): Result<Failure> {
-  const resolve = (text: string): Result<Side> => {
+  const resolve = (text: string): Result<PartitionSide> => {
     const domains = resolveFailure(layout, text, layout.network.sites.all.length > 1 ? ['link'] : []);
     return domains.ok ? { ok: true, result: domains.result.map(located) } : domains;
   };
@@ -222,8 +222,8 @@ function buildFailureStep(
 function partition(
   layout: LinkedLayout,
   step: Failure,
-  fromSide: Side,
-  toSide: Side,
+  fromSide: PartitionSide,
+  toSide: PartitionSide,
   isOneWay: boolean,
 ): Result<Failure> {
   const { nodes } = layout;

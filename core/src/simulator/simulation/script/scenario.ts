@@ -41,7 +41,7 @@ import {
   type Operation,
   type Script,
   type ScriptExpectation,
-  type Step,
+  type ScriptStep,
   silences,
 } from './script';
 
@@ -57,7 +57,7 @@ const messages = {
 };
 
 /** A topology file that a scenario's `scaleOut` or `apply` names. */
-export interface Target {
+export interface TargetTopology {
   /** The whole cluster after the file is applied. */
   readonly described: Description;
   /** The ids of the nodes that the file itself lists. */
@@ -66,7 +66,7 @@ export interface Target {
 
 export interface ScenarioContext {
   /** The targets, keyed by the file name in the scenario. */
-  readonly targets: ReadonlyMap<string, Target>;
+  readonly targets: ReadonlyMap<string, TargetTopology>;
   /** Returns the zero-based line of a place. */
   readonly lineOf: (place: Place) => number;
   /** True to act as if the scenario had `writes: plan`. */
@@ -101,7 +101,7 @@ export function scenarioScript(
       resolver.report('overlap', place, message(messages.late));
     return ms - firstMs;
   };
-  const steps = scenario.events.flatMap((event): Step[] => {
+  const steps = scenario.events.flatMap((event): ScriptStep[] => {
     const own = resolver.stepsOf(event);
     const atMs = own.length === 0 ? 0 : toScriptMs(event.atMs, event.place);
     return own.map((step) => ({ ...step, atMs, line: lineOf(event.place) }));
@@ -184,7 +184,7 @@ class EventResolver {
     this.lastTopology = start;
   }
 
-  stepsOf(event: ScenarioEvent): Step[] {
+  stepsOf(event: ScenarioEvent): ScriptStep[] {
     if (event.kind === 'do') return [this.operation(event) ?? []].flat();
     const { value: subject, at = event.place } = event.domains;
     const parts = linksIn(this.currentLayout, subject);
@@ -205,7 +205,7 @@ class EventResolver {
     return linkSteps;
   }
 
-  private fail(subject: string, how: FailureMode, at: Place): Step | undefined {
+  private fail(subject: string, how: FailureMode, at: Place): ScriptStep | undefined {
     const failure = failureStep(this.currentLayout, subject, how, goesDownWhenFull(this.currentCluster));
     if (!failure.ok) return this.report('unknownName', at, failure.problem);
     const { named: namedNodes, domains } = failure.result;

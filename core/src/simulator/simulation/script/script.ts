@@ -14,7 +14,7 @@ export interface Script {
   /** The same cluster as `start`, but with the nodes that join later added at the end. */
   readonly described: Description;
   /** The steps in chronological order. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly ScriptStep[];
   /** The end time. If undefined, the simulation ends when nothing happens any more. */
   readonly untilMs: number | undefined;
   readonly expectations: readonly ScriptExpectation[];
@@ -31,7 +31,7 @@ export interface Script {
   readonly file?: { readonly path: string; readonly firstMs: number };
 }
 
-export type Step = Failure | Heal | Operation;
+export type ScriptStep = Failure | Heal | Operation;
 
 interface Timed {
   /** The start time. `next` means as soon as the previous operation has ended, and never if it does not end. */
@@ -84,7 +84,7 @@ export interface Operation extends Timed {
   readonly nodes: readonly Node[];
   /** The cluster from this step on. It supplies PD's settings and rules, and the stores' labels, disks and weights. */
   readonly settings?: Description;
-  readonly data?: DataChange;
+  readonly data?: ScriptedDataChange;
   /** True if the next step does not wait until new stores are filled. */
   readonly endsAtOnce?: boolean;
   /** True for `pd-ctl store limit all`, which also limits the stores that are leaving. */
@@ -92,7 +92,7 @@ export interface Operation extends Timed {
 }
 
 /** A change of data. Tables are identified by their names in the plan. */
-export type DataChange =
+export type ScriptedDataChange =
   | {
       readonly kind: 'write';
       readonly table: string | undefined;

@@ -4,7 +4,7 @@ import { strict as assert } from 'node:assert';
 import { addDays } from '#core/base/units/day';
 import { size } from '#core/commands/size';
 import { type Description, describeCluster } from '#core/model/description/describe';
-import type { Purchase } from '#core/model/results/remedy';
+import type { PurchaseLine } from '#core/model/results/remedy';
 import type { SizeResult } from '#core/model/results/size-result';
 import type { InputFile } from '#core/workspace/files';
 import { openWorkspace } from '#core/workspace/workspace';
@@ -63,7 +63,7 @@ export function sized(cluster: Dated, today?: string, horizon?: number): SizeRes
   return answer.result;
 }
 
-export function nodePurchases({ remedies }: SizeResult): readonly Purchase[] {
+export function nodePurchases({ remedies }: SizeResult): readonly PurchaseLine[] {
   return remedies.find(({ kind }) => kind === 'nodes')?.purchases ?? [];
 }
 

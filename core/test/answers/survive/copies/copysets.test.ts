@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import { copysetsOf } from '#core/answers/judge/copies/copyset-builder';
 import { Copysets } from '#core/answers/judge/copies/copysets';
 import { wholeText } from '#core/base/text/tree/long-text';
-import { type PeerRole, peerRoles, type RunningRegions } from '#core/input/cluster/running';
+import { type DumpedPeerRole, peerRoles, type RunningRegions } from '#core/input/cluster/running';
 
-type Peer = readonly [store: number, role: PeerRole];
+type Peer = readonly [store: number, role: DumpedPeerRole];
 
 /** Stores 1 to 5 are TiKV with the indexes 0 to 4, 9 is TiFlash; any other is gone. */
 const indexOf = new Map([1, 2, 3, 4, 5].map((id) => [id, id - 1]));

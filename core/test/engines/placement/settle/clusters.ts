@@ -1,6 +1,6 @@
 /** Small clusters of every kind that decides where copies settle, each with what its stores come to hold. */
 import type { ClusterView } from '#core/engines/placement/model/cluster-view';
-import type { Rule } from '#core/engines/placement/model/rule';
+import type { PdRule } from '#core/engines/placement/model/rule';
 import type { Store } from '#core/engines/placement/model/store';
 import { config, store, view, voterRule } from '../sketch';
 
@@ -24,7 +24,7 @@ export interface Sketch {
   readonly change?: (store: Store, at: number) => Partial<Store>;
   readonly labels?: readonly string[];
   readonly isolation?: string;
-  readonly rules?: readonly Partial<Rule>[];
+  readonly rules?: readonly Partial<PdRule>[];
   readonly usedGib?: number;
 }
 

@@ -18,7 +18,7 @@ import { balanceRegion } from '#core/engines/placement/schedulers/balance-region
 import { RegionIndex } from '#core/engines/placement/schedulers/region-index';
 import {
   allKeys,
-  type Scheduling,
+  type SchedulerRound,
   searchAll,
   searchSome,
 } from '#core/engines/placement/schedulers/scheduling';
@@ -180,7 +180,7 @@ export class SettlePlay {
     return this.operators === before;
   }
 
-  private scheduling(looks: 'some' | 'all'): Scheduling {
+  private scheduling(looks: 'some' | 'all'): SchedulerRound {
     const { choose, regionMib } = this.spec;
     const movable = this.regions.filter(({ id }) => !this.restless.has(id));
     return {
@@ -213,7 +213,7 @@ export class SettlePlay {
   }
 }
 
-function leaders(scheduling: Scheduling): readonly Operator[] {
+function leaders(scheduling: SchedulerRound): readonly Operator[] {
   return balanceLeader(scheduling, balanceLeaderBatch);
 }
 

@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { randomStream } from '#core/base/random';
 import { toEnd } from '#core/base/steps';
 import { matchesConstraints } from '#core/engines/placement/label-constraint';
-import type { Rule } from '#core/engines/placement/model/rule';
+import type { PdRule } from '#core/engines/placement/model/rule';
 import { blankStore, type Store } from '#core/engines/placement/model/store';
 import { regionScoreKeyOf } from '#core/engines/placement/settle/load';
 import { noStore } from '#core/engines/placement/settle/rows';
@@ -20,7 +20,7 @@ const count = 4096;
 
 /** Samples one class of data, whose copies together take `dataBytes`. */
 function sampleOf(
-  spec: Pick<SampleSpec, 'view' | 'dice'> & { rules: readonly Rule[]; dataBytes: number; count: number },
+  spec: Pick<SampleSpec, 'view' | 'dice'> & { rules: readonly PdRule[]; dataBytes: number; count: number },
 ): Sample {
   const copyBytes = spec.dataBytes / spec.rules.reduce((copies, rule) => copies + rule.count, 0);
   const [sample] = toEnd(sampling({ ...spec, classes: [{ ...spec, copyBytes }] }));
@@ -164,7 +164,7 @@ const clusters = fc
     }),
     rules: fc.array(
       fc.record({
-        role: fc.constantFrom<Rule['role']>('voter', 'follower', 'learner'),
+        role: fc.constantFrom<PdRule['role']>('voter', 'follower', 'learner'),
         count: fc.integer({ min: 1, max: 3 }),
         within: fc.option(fc.constantFrom('a', 'b')),
         locationLabels: fc.constantFrom<readonly string[]>([], ['zone'], ['zone', 'host']),
@@ -180,7 +180,7 @@ const clusters = fc
       }),
     ),
     rules: rules.map(
-      ({ within, ...rule }, at): Rule => ({
+      ({ within, ...rule }, at): PdRule => ({
         ...voterRule,
         ...rule,
         id: `${at}`,

@@ -1,5 +1,5 @@
 /** Small clusters unlike one another, to hold the sample against a play of PD: what they come to is nowhere written down. */
-import type { Rule } from '#core/engines/placement/model/rule';
+import type { PdRule } from '#core/engines/placement/model/rule';
 import type { Store } from '#core/engines/placement/model/store';
 import { disk, type Playable, playable, type Sketch, within, z } from './clusters';
 
@@ -23,13 +23,13 @@ const weight = (regionWeight: number, leaderWeight = regionWeight): Partial<Stor
 });
 const plain = (count: number) => Array.from({ length: count }, (_, at) => `${at + 1}`);
 const zoneAndHost = ['zone', 'host'];
-const leader = (...zones: readonly string[]): Partial<Rule> => ({
+const leader = (...zones: readonly string[]): Partial<PdRule> => ({
   role: 'leader',
   count: 1,
   ...within('zone', ...zones),
 });
 const tiflash = { key: 'engine', op: 'in', values: ['tiflash'] } as const;
-const outside = (key: string, ...values: readonly string[]): Partial<Rule> => ({
+const outside = (key: string, ...values: readonly string[]): Partial<PdRule> => ({
   labelConstraints: [{ key, op: 'notIn', values }],
 });
 

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { type Entry, EntryType, encodedBytes } from '#core/engines/raft/log/entry';
+import { EntryType, encodedBytes, type LogEntry } from '#core/engines/raft/log/entry';
 import { noMatch, overwritesCommitted, RaftLog } from '#core/engines/raft/log/log';
 import { MemoryStorage } from '#core/engines/raft/log/memory-storage';
 import { compacted, unavailable } from '#core/engines/raft/log/storage';
@@ -8,7 +8,7 @@ import { etcdSettings } from '#core/engines/raft/settings';
 import { runs } from '../../../../../tools/mocha/runs';
 
 const unlimited = Number.POSITIVE_INFINITY;
-const entry = (index: number, term: number, bytes = 0): Entry => ({
+const entry = (index: number, term: number, bytes = 0): LogEntry => ({
   term,
   index,
   type: EntryType.Normal,

@@ -8,7 +8,7 @@ import {
 } from '#core/engines/raft/membership/conf-change';
 import { configurationOf } from '#core/engines/raft/membership/configuration';
 import { MessageType, newMessage } from '#core/engines/raft/message';
-import { Role } from '#core/engines/raft/role';
+import { RaftRole } from '#core/engines/raft/role';
 import { tikvSettings } from '#core/engines/raft/settings';
 import { step } from '#core/engines/raft/step';
 import { StepResult } from '#core/engines/raft/step-result';
@@ -111,7 +111,7 @@ describe('a membership change in a group', () => {
       const group = groupOf(3, { stepDownOnRemoval });
       group.elect(1);
       change(group, 1, 'r1');
-      assert.equal(Role[group.node(1).role], stepDownOnRemoval ? 'Follower' : 'Leader');
+      assert.equal(RaftRole[group.node(1).role], stepDownOnRemoval ? 'Follower' : 'Leader');
       assert.equal(group.propose(1, 'a'), StepResult.ProposalDropped);
       group.elect(2);
       group.propose(2, 'b');
@@ -125,7 +125,7 @@ describe('a membership change in a group', () => {
     group.node(2).log.applyingPaused = true;
     change(group, 1, 'l3');
     group.elect(2);
-    assert.equal(Role[group.node(2).role], 'Follower');
+    assert.equal(RaftRole[group.node(2).role], 'Follower');
   });
 });
 

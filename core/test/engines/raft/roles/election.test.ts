@@ -2,12 +2,12 @@ import { strict as assert } from 'node:assert';
 import { forgetLeader, transferLeader } from '#core/engines/raft/commands';
 import { configurationOf } from '#core/engines/raft/membership/configuration';
 import { MessageType } from '#core/engines/raft/message';
-import { Role } from '#core/engines/raft/role';
+import { RaftRole } from '#core/engines/raft/role';
 import { StepResult } from '#core/engines/raft/step-result';
 import { tick } from '#core/engines/raft/tick';
 import { groupOf, TestGroup } from '../group';
 
-const roles = (group: TestGroup) => group.ids.map((id) => Role[group.node(id).role].charAt(0)).join('');
+const roles = (group: TestGroup) => group.ids.map((id) => RaftRole[group.node(id).role].charAt(0)).join('');
 
 describe('an election', () => {
   it('makes the first candidate the leader, and all other nodes follow it', () => {

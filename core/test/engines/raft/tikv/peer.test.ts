@@ -3,7 +3,7 @@ import { readIndex, transferLeader } from '#core/engines/raft/commands';
 import { configurationOf } from '#core/engines/raft/membership/configuration';
 import { MessageType, newMessage } from '#core/engines/raft/message';
 import { hasReady, takeReady } from '#core/engines/raft/ready';
-import { Role } from '#core/engines/raft/role';
+import { RaftRole } from '#core/engines/raft/role';
 import { tikvSettings } from '#core/engines/raft/settings';
 import {
   countsTickWhileAsleep,
@@ -108,7 +108,7 @@ describe('a Region with nothing to do', () => {
     }
     assert.equal(follower.ticking, true);
     for (let count = 0; count < 12; count++) follower.baseTick(1e6 + count * 1000);
-    assert.equal(follower.node.role, Role.PreCandidate);
+    assert.equal(follower.node.role, RaftRole.PreCandidate);
   });
 
   it('does not hibernate while a follower lags or a leader transfer is pending', () => {

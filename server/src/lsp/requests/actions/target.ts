@@ -3,7 +3,7 @@
 import { type FileChange, formatIn, joinList, type Language, render, type Template, tr } from '#core/base';
 import type { Cluster } from '#core/input';
 import type { ActionEdit, ReportActionAnswer } from '../../../protocol/report-action';
-import type { OpenDocument, Reading } from '../../documents/document';
+import type { DocumentAnalysis, OpenDocument } from '../../documents/document';
 import { whyNotEditable } from '../../documents/editable';
 import { documentChangesOf } from '../../documents/workspace-edit';
 import { messages as commonMessages } from '../../messages';
@@ -17,7 +17,7 @@ export interface ActionTarget {
   readonly session: Session;
   readonly document: OpenDocument;
   /** The analysis of the document's current text. */
-  readonly reading: Reading;
+  readonly reading: DocumentAnalysis;
   /** Undefined if the files no longer have the cluster of the button. */
   readonly cluster: Cluster | undefined;
   readonly language: Language;

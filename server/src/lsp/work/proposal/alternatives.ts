@@ -1,10 +1,10 @@
 /** Turns the stored alternatives into columns of the comparison, by making their edits again on today's files. */
 
 import { formatIn, type Language, message, render, tr, verbatim } from '#core/base';
-import { editedVersion, otherVersion, type Version, type WhatIf } from '#core/commands';
+import { type ComparedVersion, editedVersion, otherVersion, type WhatIf } from '#core/commands';
 import { controlFor, type Wanted, whatIfKeys } from '#core/generate';
 import type { InputFile } from '#core/workspace';
-import type { Draft } from '../../../protocol/draft';
+import type { ProposalDraft } from '../../../protocol/draft';
 import { type AlternativeRow, misfitsOf, titlesOf } from '../../../report/compare/alternatives';
 
 const messages = {
@@ -29,7 +29,7 @@ export interface Alternatives {
 }
 
 interface Column extends AlternativeRow {
-  readonly version: Version;
+  readonly version: ComparedVersion;
   readonly subtitle: string;
 }
 
@@ -98,7 +98,7 @@ function copied(trial: WhatIf, name: string, { folder, files, titles }: Copy, la
   };
 }
 
-function draftOf(trial: WhatIf, wanted: Wanted, language: Language): Draft {
+function draftOf(trial: WhatIf, wanted: Wanted, language: Language): ProposalDraft {
   const chosen = whatIfKeys.flatMap((key) => {
     const value = wanted[key];
     if (value === undefined) return [];

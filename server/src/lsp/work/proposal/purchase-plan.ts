@@ -9,7 +9,7 @@ import { chosenRemedy, type PurchasePlan, remedyKinds } from '#core/model';
 import type { PlanView, WantedValues } from '../../../protocol/what-if';
 import { foldParts } from '../../../report/capacity/folds';
 import { capacityHeadline, figuresPart, planFigures, statusPart } from '../../../report/capacity/heading';
-import { chosenPicture, memoryKey, type Picture, picturesOf } from '../../../report/capacity/picture';
+import { type ChartView, chosenPicture, memoryKey, picturesOf } from '../../../report/capacity/picture';
 import { chosenChart } from '../../../report/capacity/plan/chart-words';
 import { planParts } from '../../../report/capacity/plan/parts';
 import { html } from '../../../report/markup';
@@ -19,7 +19,7 @@ import type { JobParams } from '../job-params';
 import { LruCache } from '../lru-cache';
 import { trialOf } from '../what-if';
 
-export interface PlanJobParams extends JobParams {
+export interface PurchasePlanJobParams extends JobParams {
   /** The id of a cluster in the file at `path`. */
   readonly cluster: string;
   readonly wanted: Wanted;
@@ -31,7 +31,7 @@ export interface PlanJobParams extends JobParams {
 /** Another chart and the preview show the same plan, and a user goes back and forth between a few plans. */
 const plansOf = remembered((_: WhatIf) => new LruCache<Result<PurchasePlan>>(8));
 
-function* planOf(trial: WhatIf, { path, wanted, shown, bought }: PlanJobParams) {
+function* planOf(trial: WhatIf, { path, wanted, shown, bought }: PurchasePlanJobParams) {
   const months = /^\d+$/.test(shown.months ?? '')
     ? Math.min(Number(shown.months), maxHorizonMonths)
     : horizonOf(trial.callersProposal.plan);
@@ -44,7 +44,7 @@ function* planOf(trial: WhatIf, { path, wanted, shown, bought }: PlanJobParams) 
 /** Returns the HTML of the plan, or undefined if the files lack the cluster. `values` are `wanted` as the page sent them. */
 export function* purchasePlan(
   analysis: Analysis,
-  params: PlanJobParams & {
+  params: PurchasePlanJobParams & {
     readonly form: string;
     readonly values: WantedValues;
     readonly offersHistory: boolean;
@@ -78,7 +78,7 @@ export function* purchasePlan(
   return html`${parts}`.text;
 }
 
-function* headlineOf(trial: WhatIf, { size, option }: PurchasePlan, picture: Picture | undefined) {
+function* headlineOf(trial: WhatIf, { size, option }: PurchasePlan, picture: ChartView | undefined) {
   const compared = yield* trial.comparing({});
   // Errors in the files come first.
   return compared.ok && compared.result.before.size.outcome.decidedBy === 'files'
@@ -89,7 +89,7 @@ function* headlineOf(trial: WhatIf, { size, option }: PurchasePlan, picture: Pic
 /** Returns the purchase request as a page, or undefined if the files lack the cluster. */
 export function* savedRequest(
   analysis: Analysis,
-  params: PlanJobParams,
+  params: PurchasePlanJobParams,
 ): Generator<unknown, { readonly html: string } | { readonly problem: string } | undefined> {
   const { language, shown } = params;
   const trial = trialOf(analysis, params)?.trial;

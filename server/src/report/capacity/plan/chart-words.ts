@@ -105,7 +105,7 @@ export const measuredLabel = messages.measured;
 export const unnamedEvent = tr('Event');
 
 /** A day on which something happens. The chart has a point for it, and its table has a row. */
-export interface Moment {
+export interface ChartDay {
   readonly day: number;
   readonly use: number;
   readonly isDeadline: boolean;
@@ -116,17 +116,17 @@ export interface Moment {
 }
 
 /** Returns the moments of a chart, the earliest first. */
-export function momentsOf(chart: UseChart, language: Language): Moment[] {
+export function momentsOf(chart: UseChart, language: Language): ChartDay[] {
   return [...pastMoments(chart, language), ...expectedMoments(chart, language)].sort((a, b) => a.day - b.day);
 }
 
 /** Returns both ends of the history, and its jumps. They have no limit, because the nodes of that time are not known. */
-function pastMoments(chart: UseChart, language: Language): Moment[] {
+function pastMoments(chart: UseChart, language: Language): ChartDay[] {
   const { past, today } = chart;
   if (!past || !today) return [];
   const format = formatIn(language);
   const { stop, sentence } = punctuation(language);
-  return past.points.flatMap(({ day, bytes }, index): Moment | [] => {
+  return past.points.flatMap(({ day, bytes }, index): ChartDay | [] => {
     const jump = past.jumps.find((one) => one.day === day)?.bytes;
     const isLast = index === past.points.length - 1;
     // The forecast has its own point on the day of its figure.
@@ -150,7 +150,7 @@ function pastMoments(chart: UseChart, language: Language): Moment[] {
   });
 }
 
-function expectedMoments(chart: UseChart, language: Language): Moment[] {
+function expectedMoments(chart: UseChart, language: Language): ChartDay[] {
   const format = formatIn(language);
   const { points, steps, events, today } = chart;
   const { remark, stop, sentence } = punctuation(language);
@@ -183,7 +183,7 @@ function expectedMoments(chart: UseChart, language: Language): Moment[] {
     }),
     { day: lastDay, when: rounded(lastDay), what: format(messages.end) },
   ];
-  return moments.flatMap((moment): Moment | [] => {
+  return moments.flatMap((moment): ChartDay | [] => {
     const { day, what } = moment;
     const when = day === 0 ? format(messages.today) : moment.when;
     const point = points.find((one) => one.day === day);

@@ -8,7 +8,7 @@ const narrowPx = 440;
 const letterPx = 6;
 export const linePx = 14;
 
-export interface Place {
+export interface LabelPosition {
   /** A fraction of the width. */
   readonly x: number;
   readonly y: number;
@@ -31,7 +31,7 @@ interface Box {
 export function labelPlacer(
   lines: readonly Line[],
   heightPx: number,
-): (texts: readonly string[], cssClass: string, places: readonly Place[]) => Markup | undefined {
+): (texts: readonly string[], cssClass: string, places: readonly LabelPosition[]) => Markup | undefined {
   const taken: Box[] = [];
   const isFree = ({ left, right, y }: Box) =>
     left >= -2 &&
@@ -53,7 +53,7 @@ export function labelPlacer(
   };
 }
 
-function boxOf(text: string, { x, y, anchor }: Place): Box {
+function boxOf(text: string, { x, y, anchor }: LabelPosition): Box {
   const labelPx = letterPx * columnsOf(text) + 4;
   const left = x * narrowPx + { start: 2, middle: -labelPx / 2, end: -labelPx - 2 }[anchor];
   return { left, right: left + labelPx, y };

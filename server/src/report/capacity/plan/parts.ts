@@ -18,7 +18,7 @@ import { markdownOf, requestPreview } from '../../request/preview';
 import { buttonRow } from '../../screen/first-screen';
 import { collapsedSection } from '../../screen/folds';
 import { taskList } from '../../screen/tasks';
-import { isFlat, type Picture, picturesOf } from '../picture';
+import { type ChartView, isFlat, picturesOf } from '../picture';
 import { chartTitle, chosenChart } from './chart-words';
 import { optionCards } from './options';
 import { choiceButton, switchOf } from './switches';
@@ -49,7 +49,7 @@ type PlanParts = Record<'picture' | 'options' | 'buttons' | 'orders' | 'watching
 /** Returns the parts. Without a plan, they have at most the picture until the editor has asked for one. */
 export function planParts(
   plan: PurchasePlan | undefined,
-  picture: Picture | undefined,
+  picture: ChartView | undefined,
   view: View,
   asked?: PlanRequest,
 ): PlanParts {
@@ -71,7 +71,7 @@ export function planParts(
   };
 }
 
-function switchesOf(plan: PurchasePlan, picture: Picture | undefined, view: View, asked?: PlanRequest) {
+function switchesOf(plan: PurchasePlan, picture: ChartView | undefined, view: View, asked?: PlanRequest) {
   const { language } = view;
   const format = formatIn(language);
   const { size, charts, months } = plan;

@@ -28,7 +28,7 @@ import {
   todayLabel,
   unnamedEvent,
 } from './chart-words';
-import { labelPlacer, linePx, type Place } from './labels';
+import { type LabelPosition, labelPlacer, linePx } from './labels';
 
 const messages = {
   expected: tr('Expected use'),
@@ -125,7 +125,7 @@ export function useChart(chart: UseChart, language: Language): Markup {
     return place([...texts.map((text) => format(text, args)), args.nodes], 'nodes', places);
   });
   /** Returns the places above and below some of the points of a line. */
-  const beside = (line: Line, shares: readonly number[]): Place[] =>
+  const beside = (line: Line, shares: readonly number[]): LabelPosition[] =>
     [-8, 18, -20, 30].flatMap((dy) =>
       shares.flatMap((share) => {
         const [day = 0, value = 0] = line[Math.floor(share * (line.length - 1))] ?? [];
@@ -181,7 +181,7 @@ export function useChart(chart: UseChart, language: Language): Markup {
   const hasPast = measured.length > 0;
   // The band's name stands on its lower edge, because its upper edge may be cut off.
   const rangePlaces = [-4, 12, 24].flatMap((dy) =>
-    [1, 0.8, 0.6, 0.4].map((share): Place => {
+    [1, 0.8, 0.6, 0.4].map((share): LabelPosition => {
       const [day = 0, low = 0] = lineOf('low')[Math.floor(share * (points.length - 1))] ?? [];
       return { x: xOf(day), y: yOf(low) + dy, anchor: 'end' };
     }),

@@ -9,7 +9,7 @@ import { onlineRecoverySince } from '../../../../engines/raft/tikv/unsafe-recove
 import { isStore } from '../../../../input/cluster/cluster';
 import type { Command } from '../../../actions/action';
 import { mysqlCommand } from '../../../actions/mysql';
-import type { StoreName } from '../../../actions/pd-ctl';
+import type { StoreHandle } from '../../../actions/pd-ctl';
 import { startNodes, stopNodes } from '../../../actions/processes';
 import {
   autoDetectSince,
@@ -81,7 +81,7 @@ export function checkTablesStep({ tidbAddress }: ClusterTrouble): Advice {
  * Returns the lost stores with their addresses in PD. PD lists a TiFlash under its `flash_service_port`, which is
  * assumed to be the default. With another port the command finds no ID and stops.
  */
-function lostStores(trouble: ClusterTrouble): StoreName[] {
+function lostStores(trouble: ClusterTrouble): StoreHandle[] {
   const isTiflash = (address: string) =>
     trouble.deadNodes.some(({ id, role }) => id === address && role === 'tiflash');
   return silentStores(trouble).map(({ address, id }) => ({

@@ -9,7 +9,7 @@ import { lowSpaceFloorBytes } from '../../../../engines/placement/score/region-v
 import { diskOfStore } from '../../../../model/budgets/disk/shown-disk';
 import { placeholderBytesOn } from '../../../../model/sizing/reserve';
 import { gcLook, otherFilesStep } from '../../../size/disk-contents/steps';
-import { byObstacle, type Cause, causeOf, leastGap, neverSeen } from '../cause';
+import { byObstacle, causeOf, leastGap, neverSeen, type SymptomCause } from '../cause';
 import type { EvidenceOf } from '../evidence';
 import { figures, type StoreWith } from '../fields';
 import { weightCommand } from './scheduling';
@@ -179,7 +179,7 @@ export function unexplainedBytes({
 const measureFolders = [tr('Compare the folders in a store’s data directory with `du`.')] as const;
 
 /** The files of TiKV that no dump tells apart. Sources: TiDB's SQL FAQ, tikv/tikv#17256, tikv/tikv#14764, tikv/titan#330. */
-export const unseenFiles: readonly Cause[] = [
+export const unseenFiles: readonly SymptomCause[] = [
   causeOf({
     id: 'old-versions',
     name: tr('old versions that GC has not removed'),

@@ -10,12 +10,12 @@ import { pdCommand } from '../../../actions/pd-ctl';
 import { removeScheduler } from '../../../actions/pd-scheduling';
 import { shellWord } from '../../../actions/shell';
 import { isSlowWithOthers, leaderBindings, mayLead } from '../../../diagnosis/store-state';
-import { byObstacle, type Cause, causeOf, type Proof } from '../cause';
+import { byObstacle, causeOf, type Proof, type SymptomCause } from '../cause';
 import type { EvidenceOf } from '../evidence';
 import { figures } from '../fields';
 
 /** An interrupted rolling restart leaves such a scheduler behind. Sources: evict_leader.go and grant_leader.go. */
-export function leaderScheduler(type: 'evict-leader' | 'grant-leader'): Cause {
+export function leaderScheduler(type: 'evict-leader' | 'grant-leader'): SymptomCause {
   const name = `${type}-scheduler`;
   const isListed = byObstacle(({ scheduler }, { store }) => scheduler === `${name}-${store.id}`);
   return causeOf({

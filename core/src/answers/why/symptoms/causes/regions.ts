@@ -9,7 +9,7 @@ import { defaultPeersPerMinute } from '../../../../engines/placement/controller/
 import { emptyRegionSizeMib } from '../../../../engines/placement/filter/region-filter';
 import { specialUseKey } from '../../../../engines/placement/filter/simple';
 import { matchesConstraints } from '../../../../engines/placement/label-constraint';
-import type { Rule } from '../../../../engines/placement/model/rule';
+import type { PdRule } from '../../../../engines/placement/model/rule';
 import { labelValue } from '../../../../engines/placement/store/label';
 import { initialRegionCount } from '../../../../engines/placement/store/state';
 import { voterCount } from '../../../../model/description/classes';
@@ -165,7 +165,7 @@ export const ruleExcludes = causeOf({
   fields: ['labels', 'regionCount'],
   prove: (evidence, { store }) => {
     const { rules, standings } = evidence.described;
-    const fits = ({ labelConstraints }: Rule) => matchesConstraints(store, labelConstraints);
+    const fits = ({ labelConstraints }: PdRule) => matchesConstraints(store, labelConstraints);
     if (rules !== undefined && !rules.list.some(({ applied }) => applied.some(fits)))
       return ['measured', 'stated'].includes(standings.rules) ? withoutRule(evidence, store) : 'unseen';
     const groups = rulesByStore(evidence);

@@ -8,7 +8,7 @@ import { setPdSetting } from '../../../actions/pd-settings';
 import { obstaclesOfBlockedRegion } from '../../../diagnosis/advice/obstacle';
 import { Explainer } from '../../../diagnosis/explainer';
 import { reasonMessage } from '../../../diagnosis/messages/reasons';
-import { type Cause, causeOf, neverSeen, type Test } from '../cause';
+import { causeOf, neverSeen, type SymptomCause, type Test } from '../cause';
 import type { EvidenceOf } from '../evidence';
 import { halted, hiddenPause, limitZero, snapshotSteps, snapshotsStuck } from './scheduling';
 
@@ -42,7 +42,7 @@ const hasLeaderless = byStuckRegions('no-leader', 'not-reported');
 const hasOnlyBusyTargets = byStuckRegions('busy', 'too-many-snapshots', 'too-many-pending-peers');
 
 /** Sources: tikv/pd pkg/schedule/checker/replica_strategy.go, tikv/tikv#5797 and pingcap/tidb#10619. */
-export const repairCauses: readonly Cause[] = [
+export const repairCauses: readonly SymptomCause[] = [
   causeOf({
     id: 'no-quorum',
     name: tr('Regions without a known leader'),

@@ -5,7 +5,7 @@ import { filled, message, tr, verbatim } from '../../../../base/messages/message
 import { printNumber } from '../../../../base/units/print';
 import { pdCommand } from '../../../actions/pd-ctl';
 import { setStoreWeight } from '../../../actions/pd-scheduling';
-import { byObstacle, type Cause, causeOf } from '../cause';
+import { byObstacle, causeOf, type SymptomCause } from '../cause';
 import type { EvidenceOf } from '../evidence';
 import type { StoreWith } from '../fields';
 
@@ -19,7 +19,7 @@ export const halted = causeOf({
 });
 
 /** A setting with a time limit is not in `config show all`. Source: server/api/config.go. */
-export function hiddenPause(mover: 'balance-leader' | 'balance-region' | 'checker'): Cause {
+export function hiddenPause(mover: 'balance-leader' | 'balance-region' | 'checker'): SymptomCause {
   return causeOf({
     id: 'hidden-pause',
     name: tr('a temporary pause by BR or TiDB Lightning'),
@@ -56,7 +56,7 @@ export function hiddenPause(mover: 'balance-leader' | 'balance-region' | 'checke
 }
 
 /** Source: TiDB's documentation, pd-scheduling-best-practices. */
-export function balancerOff(kind: 'leader' | 'region'): Cause {
+export function balancerOff(kind: 'leader' | 'region'): SymptomCause {
   const name = `balance-${kind}-scheduler`;
   return causeOf({
     id: `balance-${kind}-off`,
@@ -68,7 +68,7 @@ export function balancerOff(kind: 'leader' | 'region'): Cause {
 }
 
 /** Source: TiDB's documentation, pd-scheduling-best-practices. */
-export function limitZero(kind: 'leader' | 'region' | 'replica'): Cause {
+export function limitZero(kind: 'leader' | 'region' | 'replica'): SymptomCause {
   const key = `${kind}-schedule-limit`;
   return causeOf({
     id: `${kind}-limit-zero`,
@@ -110,7 +110,7 @@ export function weightCommand(
 }
 
 /** PD divides each store's score by its weight. Source: pkg/core/store.go. */
-export function storeWeight(kind: 'leader' | 'region'): Cause {
+export function storeWeight(kind: 'leader' | 'region'): SymptomCause {
   const key = `${kind}Weight` as const;
   const [name, text] = weightTexts[kind];
   const weightOf = (store: StoreWith<typeof key>) => store[key];

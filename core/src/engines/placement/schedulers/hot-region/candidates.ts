@@ -1,6 +1,6 @@
 /**
  * Selects the source and target stores for PD's hot-region scheduler. A store's "expected" load is the mean of all
- * stores. A `Problem` holds the inputs of one search. Source: hot_region_solver.go, filterSrcStores and pickDstStores.
+ * stores. A `HotRegionProblem` holds the inputs of one search. Source: hot_region_solver.go, filterSrcStores and pickDstStores.
  */
 
 import { remembered } from '../../../../base/collections/remembered';
@@ -9,9 +9,9 @@ import { excludedFilter, hotTargetFilter, specialUseFilter } from '../../filter/
 import { passesFilters, type StoreFilter } from '../../filter/store-filter';
 import { storeStateFilter } from '../../filter/store-state';
 import { isLearner, peerOnStore } from '../../model/region';
-import type { Dimension, Loads } from './dimension';
+import type { HotDimension, Loads } from './dimension';
 import type { LoadDetail } from './load';
-import type { Problem } from './problem';
+import type { HotRegionProblem } from './problem';
 import { hotSettings, tiflashTolerance } from './settings';
 import type { HotMove } from './solution';
 
@@ -24,7 +24,7 @@ const reservedStoreFilter = specialUseFilter('hotRegion');
  * Returns the stores with hot peers whose load is above the expected load, both now and throughout the last five
  * minutes.
  */
-export function sourcesOf(problem: Problem): readonly LoadDetail[] {
+export function sourcesOf(problem: HotRegionProblem): readonly LoadDetail[] {
   return [...problem.details.values()].filter((detail) => {
     if (detail.peers.length === 0) return false;
     const factor = toleranceOf(detail);
@@ -39,7 +39,11 @@ export function sourcesOf(problem: Problem): readonly LoadDetail[] {
 }
 
 /** Returns the stores below the expected load that may receive the peer or the leader. */
-export function targetsOf(problem: Problem, source: LoadDetail, move: HotMove): readonly LoadDetail[] {
+export function targetsOf(
+  problem: HotRegionProblem,
+  source: LoadDetail,
+  move: HotMove,
+): readonly LoadDetail[] {
   if (belowExpected(problem).length === 0) return [];
   const { candidates, filters } = targetCandidates(problem, source, move);
   return candidates.filter(({ store }) =>
@@ -48,7 +52,7 @@ export function targetsOf(problem: Problem, source: LoadDetail, move: HotMove): 
 }
 
 /** Returns the stores below the expected load. The result is cached, because it is the same for every peer that may move. */
-const belowExpected = remembered((problem: Problem): readonly LoadDetail[] =>
+const belowExpected = remembered((problem: HotRegionProblem): readonly LoadDetail[] =>
   [...problem.details.values()].filter((detail) => {
     const factor = toleranceOf(detail);
     return holdsNowAndInHistory(
@@ -70,7 +74,11 @@ interface TargetCandidates {
  * Returns the stores to consider as targets, and the filters that they must pass. A peer may move to any store below
  * the expected load, and a leader only to such a store that has a follower of the Region.
  */
-function targetCandidates(problem: Problem, source: LoadDetail, { peer, region }: HotMove): TargetCandidates {
+function targetCandidates(
+  problem: HotRegionProblem,
+  source: LoadDetail,
+  { peer, region }: HotMove,
+): TargetCandidates {
   const { view, resource } = problem;
   const underloadedStores = belowExpected(problem);
   if (resource === 'write-peer') {
@@ -111,14 +119,15 @@ function toleranceOf({ isTiflash }: LoadDetail): number {
  * counts.
  */
 function holdsNowAndInHistory(
-  problem: Problem,
+  problem: HotRegionProblem,
   { expected, history, expectedHistory }: LoadDetail,
   loads: Loads,
   check: (load: number, expected: number) => boolean,
 ): boolean {
   const { priorities, resource } = problem;
-  const checkedDimensions: readonly Dimension[] = resource === 'write-leader' ? [priorities[0]] : priorities;
-  const holdsInHistory = (dimension: Dimension) =>
+  const checkedDimensions: readonly HotDimension[] =
+    resource === 'write-leader' ? [priorities[0]] : priorities;
+  const holdsInHistory = (dimension: HotDimension) =>
     history.every((sample, index) => check(sample[dimension], expectedHistory[index]?.[dimension] ?? 0));
   return (
     checkedDimensions.some((dimension) => check(loads[dimension], expected[dimension])) &&

@@ -7,9 +7,9 @@
  * Source: tikv/pd hot_region_rank_v2.go, betterThan, and hot_region_solver.go.
  */
 import { remembered } from '../../../../base/collections/remembered';
-import { type Dimension, type Loads, mapLoads } from './dimension';
+import { type HotDimension, type Loads, mapLoads } from './dimension';
 import type { LoadDetail, StoreLoad } from './load';
-import type { Problem } from './problem';
+import type { HotRegionProblem } from './problem';
 import type { Ranked, Score } from './rank';
 import { movedRate, type Solution } from './solution';
 
@@ -18,10 +18,14 @@ export interface RankedSolution extends Solution {
 }
 
 /** Moved loads are compared in whole steps of this size, so that small differences do not count. */
-const rateStep: Readonly<Record<Dimension, number>> = { byte: 100, key: 10, query: 10 };
+const rateStep: Readonly<Record<HotDimension, number>> = { byte: 100, key: 10, query: 10 };
 
 /** Returns true if `candidate` is strictly better than `best`. */
-export function isBetter(problem: Problem, candidate: RankedSolution, best: RankedSolution): boolean {
+export function isBetter(
+  problem: HotRegionProblem,
+  candidate: RankedSolution,
+  best: RankedSolution,
+): boolean {
   const rankDifference = candidate.ranked.rank - best.ranked.rank;
   if (rankDifference !== 0) return rankDifference > 0;
   if ((candidate.revert === undefined) !== (best.revert === undefined)) return candidate.revert === undefined;
@@ -59,7 +63,7 @@ export function isBetter(problem: Problem, candidate: RankedSolution, best: Rank
  * is better.
  */
 function comparePeers(
-  dimension: Dimension,
+  dimension: HotDimension,
   candidate: Solution,
   best: Solution,
   candidateScore: Score,
@@ -78,7 +82,7 @@ function wholeSteps(value: number, step: number, zero = 0): number {
 }
 
 /** Returns a negative number if `a` is the better source. More load wins, and on a tie the smaller pending change. */
-function compareSources(problem: Problem, a: LoadDetail, b: LoadDetail): number {
+function compareSources(problem: HotRegionProblem, a: LoadDetail, b: LoadDetail): number {
   if (a === b) return 0;
   // A store has a load now and a load after the pending moves. `low` is the lower of the two, and `high` the higher.
   return (
@@ -87,7 +91,7 @@ function compareSources(problem: Problem, a: LoadDetail, b: LoadDetail): number 
 }
 
 /** Returns a negative number if `a` is the better target. Less load wins, and on a tie the smaller pending change. */
-function compareTargets(problem: Problem, a: LoadDetail, b: LoadDetail): number {
+function compareTargets(problem: HotRegionProblem, a: LoadDetail, b: LoadDetail): number {
   if (a === b) return 0;
   return (
     compareLoads(problem, a.high, b.high, extremesOf(problem).lowest) || comparePendingChanges(problem, a, b)
@@ -95,7 +99,7 @@ function compareTargets(problem: Problem, a: LoadDetail, b: LoadDetail): number 
 }
 
 /** Returns the highest `low` load and the lowest `high` load of all stores. */
-const extremesOf = remembered(({ details }: Problem) => {
+const extremesOf = remembered(({ details }: HotRegionProblem) => {
   const stores = [...details.values()];
   return {
     highest: mapLoads((dimension) => Math.max(...stores.map(({ low }) => low.loads[dimension]))),
@@ -104,7 +108,12 @@ const extremesOf = remembered(({ details }: Problem) => {
 });
 
 /** Compares loads by the first dimension and then by the second, in whole steps counted from `zero`. */
-function compareLoads({ priorities, step }: Problem, a: StoreLoad, b: StoreLoad, zero: Loads): number {
+function compareLoads(
+  { priorities, step }: HotRegionProblem,
+  a: StoreLoad,
+  b: StoreLoad,
+  zero: Loads,
+): number {
   for (const dimension of priorities) {
     const stepSize = step.loads[dimension];
     const origin = zero[dimension];
@@ -117,13 +126,13 @@ function compareLoads({ priorities, step }: Problem, a: StoreLoad, b: StoreLoad,
 
 /** Compares how much the pending moves will change two stores. Returns a negative number if `a` changes less. */
 function comparePendingChanges(
-  { resource, priorities, step }: Problem,
+  { resource, priorities, step }: HotRegionProblem,
   a: LoadDetail,
   b: LoadDetail,
 ): number {
-  const pendingChange = ({ high, low }: LoadDetail, dimension: Dimension) =>
+  const pendingChange = ({ high, low }: LoadDetail, dimension: HotDimension) =>
     high.loads[dimension] - low.loads[dimension];
-  const byLoad = (dimension: Dimension) => {
+  const byLoad = (dimension: HotDimension) => {
     const stepSize = step.loads[dimension];
     return (
       wholeSteps(pendingChange(a, dimension), stepSize) - wholeSteps(pendingChange(b, dimension), stepSize)

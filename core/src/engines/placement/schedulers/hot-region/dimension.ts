@@ -4,14 +4,14 @@
  */
 
 export const dimensions = ['byte', 'key', 'query'] as const;
-export type Dimension = (typeof dimensions)[number];
+export type HotDimension = (typeof dimensions)[number];
 
 /** The written bytes, written keys and write queries, per second unless stated otherwise. */
-export type Loads = Readonly<Record<Dimension, number>>;
+export type Loads = Readonly<Record<HotDimension, number>>;
 
 export const noLoads: Loads = { byte: 0, key: 0, query: 0 };
 
-export function mapLoads(valueIn: (dimension: Dimension) => number): Loads {
+export function mapLoads(valueIn: (dimension: HotDimension) => number): Loads {
   return { byte: valueIn('byte'), key: valueIn('key'), query: valueIn('query') };
 }
 

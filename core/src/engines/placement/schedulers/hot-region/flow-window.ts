@@ -2,17 +2,17 @@
  * Smooths the rate of a peer's writes: averages it over a report interval, and takes the median of the last five
  * averages. Source: tikv/pd pkg/movingaverage, TimeMedian, AvgOverTime and MedianFilter.
  */
-import { type Dimension, type Loads, mapLoads } from './dimension';
+import { type HotDimension, type Loads, mapLoads } from './dimension';
 
 /** The bytes, keys and queries that were written during `seconds`. */
-export interface Flow {
+export interface WriteFlow {
   readonly seconds: number;
   readonly amounts: Loads;
 }
 
 export interface FlowWindow {
   /** The most recent flows that are needed to cover one interval, oldest first. */
-  readonly flows: readonly Flow[];
+  readonly flows: readonly WriteFlow[];
   /** The recent averages per second, oldest first. */
   readonly rates: readonly Loads[];
 }
@@ -22,7 +22,7 @@ const medianSize = 5;
 export const emptyWindow: FlowWindow = { flows: [], rates: [] };
 
 /** Returns the window with one more flow. Once the flows cover an interval, it also records their average rate. */
-export function withFlow({ flows, rates }: FlowWindow, flow: Flow, intervalSeconds: number): FlowWindow {
+export function withFlow({ flows, rates }: FlowWindow, flow: WriteFlow, intervalSeconds: number): FlowWindow {
   if (flow.seconds === 0) return { flows, rates };
   let recentFlows = [...flows, flow];
   while (secondsOf(recentFlows.slice(1)) >= intervalSeconds) recentFlows = recentFlows.slice(1);
@@ -31,7 +31,7 @@ export function withFlow({ flows, rates }: FlowWindow, flow: Flow, intervalSecon
 }
 
 /** Returns the median rate, rounded as PD compares it. Returns 0 until the first interval is complete. */
-export function smoothedRate({ rates }: FlowWindow, dimension: Dimension): number {
+export function smoothedRate({ rates }: FlowWindow, dimension: HotDimension): number {
   const sorted = rates.map((rate) => rate[dimension]).sort((a, b) => a - b);
   const middle = sorted.length >> 1;
   const upper = sorted[middle] ?? 0;
@@ -39,7 +39,7 @@ export function smoothedRate({ rates }: FlowWindow, dimension: Dimension): numbe
   return Math.round((lower + upper) / 2);
 }
 
-function secondsOf(flows: readonly Flow[]): number {
+function secondsOf(flows: readonly WriteFlow[]): number {
   return flows.reduce((sum, { seconds }) => sum + seconds, 0);
 }
 
@@ -47,7 +47,7 @@ function secondsOf(flows: readonly Flow[]): number {
  * Returns the average rate of the last interval, counting only the part of the first flow that lies inside it.
  * Returns undefined if the flows cover less than an interval.
  */
-function rateOf(flows: readonly Flow[], intervalSeconds: number): Loads | undefined {
+function rateOf(flows: readonly WriteFlow[], intervalSeconds: number): Loads | undefined {
   const [first] = flows;
   const excessSeconds = secondsOf(flows) - intervalSeconds;
   if (first === undefined || excessSeconds < 0) return undefined;

@@ -5,8 +5,8 @@
  */
 import { mapped } from '../../../../base/collections/mapped';
 import type { Region } from '../../model/region';
-import { type Dimension, dimensions, type Loads, mapLoads, reportSeconds } from './dimension';
-import type { Flow } from './flow-window';
+import { dimensions, type HotDimension, type Loads, mapLoads, reportSeconds } from './dimension';
+import type { WriteFlow } from './flow-window';
 import { fullAntiCount, type HotPeer, newHotPeer, nextHotPeer, type RecordOrigin } from './hot-peer';
 
 /** The minimum loads of a hot peer, even on an idle store. */
@@ -52,7 +52,7 @@ export class HotPeerCache {
   }
 
   /** Records that a Region's peers on `storeIds` wrote `flow`. Ignores a report that covers less than three seconds. */
-  report(region: Region, storeIds: readonly number[], flow: Flow, nowMs: number): void {
+  report(region: Region, storeIds: readonly number[], flow: WriteFlow, nowMs: number): void {
     if (flow.seconds < minReportSeconds) return;
     this.expire(nowMs);
     for (const storeId of this.storesOf(region.id)) {
@@ -77,7 +77,7 @@ export class HotPeerCache {
   private recordAfterReport(
     region: Region,
     storeId: number,
-    flow: Flow,
+    flow: WriteFlow,
     nowMs: number,
   ): HotPeer | undefined | 'unknown' {
     const leaderStoreId = region.leader?.storeId;
@@ -94,7 +94,7 @@ export class HotPeerCache {
     const baseRecord = ownRecord ?? this.recordToInherit(region);
     const thresholds = this.thresholdsOf(storeId, nowMs);
     if (baseRecord === undefined) {
-      const rate = (dimension: Dimension) => flow.amounts[dimension] / flow.seconds;
+      const rate = (dimension: HotDimension) => flow.amounts[dimension] / flow.seconds;
       return dimensions.some((dimension) => rate(dimension) >= thresholds[dimension])
         ? newHotPeer(peerReport)
         : 'unknown';
@@ -167,7 +167,7 @@ export class HotPeerCache {
 }
 
 /** Returns the flow of a constant rate over `seconds`. */
-export function steadyFlow(perSecond: Partial<Loads>, seconds: number): Flow {
+export function steadyFlow(perSecond: Partial<Loads>, seconds: number): WriteFlow {
   return {
     seconds,
     amounts: mapLoads((dimension) => (perSecond[dimension] ?? 0) * seconds),

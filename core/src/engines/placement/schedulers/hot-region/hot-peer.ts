@@ -3,8 +3,8 @@
  * writes reach a threshold, and otherwise *cool*. After several cool reports, the record is dropped. Source: tikv/pd
  * pkg/statistics/hot_peer.go and hot_peer_cache.go.
  */
-import { type Dimension, dimensions, type Loads, mapLoads, noLoads, reportSeconds } from './dimension';
-import { emptyWindow, type Flow, type FlowWindow, smoothedRate, withFlow } from './flow-window';
+import { dimensions, type HotDimension, type Loads, mapLoads, noLoads, reportSeconds } from './dimension';
+import { emptyWindow, type FlowWindow, smoothedRate, type WriteFlow, withFlow } from './flow-window';
 
 export interface HotPeer {
   readonly regionId: number;
@@ -19,7 +19,7 @@ export interface HotPeer {
   /** The recent writes, from which `loads` is computed. */
   readonly window: FlowWindow;
   /** The writes that have not been classed as hot or cool yet, because they cover less than a report interval. */
-  readonly unratedFlow: Flow;
+  readonly unratedFlow: WriteFlow;
   /** True if a new peer of the Region may inherit this record. */
   readonly isHeritable: boolean;
   /** When the Region's leader last changed, or null if it has not. */
@@ -37,11 +37,11 @@ export interface PeerReport {
   readonly storeId: number;
   readonly isLeader: boolean;
   readonly regionStores: readonly number[];
-  readonly flow: Flow;
+  readonly flow: WriteFlow;
   readonly nowMs: number;
 }
 
-const noFlow: Flow = { seconds: 0, amounts: noLoads };
+const noFlow: WriteFlow = { seconds: 0, amounts: noLoads };
 const newlyHotFields = { hotDegree: 1, antiCount: fullAntiCount, isHeritable: true };
 
 /** Returns a peer's first record. The report counts toward `hotDegree` only if it covers a whole report interval. */
@@ -113,8 +113,8 @@ function afterCoolReport(peer: HotPeer, { hotDegree, antiCount }: HotPeer): HotP
   return { ...peer, hotDegree: hotDegree - 1, antiCount: antiCount - 1, isHeritable: true };
 }
 
-function sumOfFlows(a: Flow, b: Flow): Flow {
-  const amounts = mapLoads((dimension: Dimension) => a.amounts[dimension] + b.amounts[dimension]);
+function sumOfFlows(a: WriteFlow, b: WriteFlow): WriteFlow {
+  const amounts = mapLoads((dimension: HotDimension) => a.amounts[dimension] + b.amounts[dimension]);
   return { seconds: a.seconds + b.seconds, amounts };
 }
 

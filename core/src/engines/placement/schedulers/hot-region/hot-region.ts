@@ -12,7 +12,7 @@ import type { HotPeer } from './hot-peer';
 import { loadDetails } from './load';
 import { type LoadHistory, noHistory, withSample } from './load-history';
 import { type PendingMove, unexpiredMoves } from './pending';
-import { type Problem, type ProblemParts, problemOf } from './problem';
+import { type HotRegionProblem, type ProblemParts, problemOf } from './problem';
 import { prioritiesOf, zombieMs } from './settings';
 import type { Solution } from './solution';
 import { solve } from './solve';
@@ -86,7 +86,7 @@ export function runHotRegionRound(
 
 /** Returns the pending moves that a solution starts. Returns none if it would move a peer between TiKV and TiFlash. */
 function movesOf(
-  { resource, priorities }: Problem,
+  { resource, priorities }: HotRegionProblem,
   { source, target, main, revert }: Solution,
 ): PendingMove[] {
   if (source.isTiflash !== target.isTiflash) return [];

@@ -7,7 +7,7 @@
 import { mapped } from '../../../../base/collections/mapped';
 import { groupBy } from '../../../../base/collections/maps';
 import type { Store } from '../../model/store';
-import type { Profile } from '../../profile';
+import type { PdProfile } from '../../profile';
 import { engineOf } from '../../store/label';
 import { type HotResource, type Loads, mapLoads, noLoads, sumLoads } from './dimension';
 import type { HotPeer } from './hot-peer';
@@ -38,7 +38,7 @@ export interface LoadDetail {
 
 export interface LoadInput {
   readonly stores: readonly Store[];
-  readonly profile: Profile;
+  readonly profile: PdProfile;
   /** The writes per second of each store. A store without an entry is ignored. */
   readonly flows: ReadonlyMap<number, Loads>;
   /** The peers that are hot enough to be moved. */

@@ -3,7 +3,7 @@ import { isLeader, peerOnStore } from '../../model/region';
 import { createMoveLeader, createMovePeer, createTransferLeader } from '../../operator/build';
 import type { BuildResult } from '../../operator/build-result';
 import type { LoadDetail } from './load';
-import type { Problem } from './problem';
+import type { HotRegionProblem } from './problem';
 import type { HotMove, Solution } from './solution';
 
 /**
@@ -11,7 +11,7 @@ import type { HotMove, Solution } from './solution';
  * store to the target, and may move another (`revert`) the opposite way. The result is empty if an operator cannot be
  * built or a Region is too large to move. PD may split such a Region instead, which is not modelled.
  */
-export function operatorsOf(problem: Problem, solution: Solution): readonly Operator[] {
+export function operatorsOf(problem: HotRegionProblem, solution: Solution): readonly Operator[] {
   const { source, target, main, revert } = solution;
   const moves = revert === undefined ? [main] : [main, revert];
   const maxSizeMib = problem.view.config.schedule.maxMovableHotPeerSizeMib;
@@ -24,7 +24,12 @@ export function operatorsOf(problem: Problem, solution: Solution): readonly Oper
   return operators.map((operator) => ({ ...operator, priority: 'high' as const }));
 }
 
-function buildMove({ view }: Problem, { region }: HotMove, from: LoadDetail, to: LoadDetail): BuildResult {
+function buildMove(
+  { view }: HotRegionProblem,
+  { region }: HotMove,
+  from: LoadDetail,
+  to: LoadDetail,
+): BuildResult {
   const request = (description: string) => ({ view, region, description, kinds: ['hot-region'] as const });
   const targetId = to.store.id;
   if (peerOnStore(region, targetId) !== undefined) {

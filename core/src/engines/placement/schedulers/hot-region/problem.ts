@@ -6,12 +6,12 @@
 import type { Choose } from '../../choice';
 import type { ClusterView } from '../../model/cluster-view';
 import type { Region } from '../../model/region';
-import { type Dimension, type HotResource, type Loads, mapLoads, reportSeconds } from './dimension';
+import { type HotDimension, type HotResource, type Loads, mapLoads, reportSeconds } from './dimension';
 import type { HotPeer } from './hot-peer';
 import type { LoadDetail } from './load';
 import { hotSettings, type Priorities } from './settings';
 
-export interface Problem {
+export interface HotRegionProblem {
   readonly view: ClusterView;
   /** Picks one of several equally good options. */
   readonly choose: Choose;
@@ -35,7 +35,7 @@ export interface Problem {
   readonly searchesReverts: boolean;
 }
 
-export type ProblemParts = Omit<Problem, 'movable' | 'tenthHottestLoads' | 'step'> & {
+export type ProblemParts = Omit<HotRegionProblem, 'movable' | 'tenthHottestLoads' | 'step'> & {
   /** Regions that have a move pending. */
   readonly pendingRegions: ReadonlySet<number>;
   readonly nowMs?: number;
@@ -43,7 +43,7 @@ export type ProblemParts = Omit<Problem, 'movable' | 'tenthHottestLoads' | 'step
 
 const tenthRank = 10;
 
-export function problemOf({ pendingRegions, nowMs, ...parts }: ProblemParts): Problem {
+export function problemOf({ pendingRegions, nowMs, ...parts }: ProblemParts): HotRegionProblem {
   const { details, priorities } = parts;
   const allStores = [...details.values()];
   const hotStores = allStores.filter(({ peers }) => peers.length > 0);
@@ -75,12 +75,12 @@ function isCoolingDown(view: ClusterView, { leaderTransferMs }: HotPeer, nowMs =
   return nowMs - leaderTransferMs < seconds * 1000;
 }
 
-function byLoadDescending(dimension: Dimension): (a: HotPeer, b: HotPeer) => number {
+function byLoadDescending(dimension: HotDimension): (a: HotPeer, b: HotPeer) => number {
   return (a, b) => b.loads[dimension] - a.loads[dimension];
 }
 
 function tenthOf(peers: readonly HotPeer[], priorities: Priorities): Loads {
-  const tenthLoadIn = (dimension: Dimension) =>
+  const tenthLoadIn = (dimension: HotDimension) =>
     [...peers].sort(byLoadDescending(dimension))[tenthRank - 1]?.loads[dimension] ?? 0;
   return mapLoads((dimension) => (priorities.includes(dimension) ? tenthLoadIn(dimension) : 0));
 }

@@ -4,8 +4,8 @@
  * loads are equal within a tolerance. Source: tikv/pd pkg/schedule/schedulers/hot_region_rank_v2.go.
  */
 
-import type { Dimension } from './dimension';
-import type { Problem } from './problem';
+import type { HotDimension } from './dimension';
+import type { HotRegionProblem } from './problem';
 import { hotSettings } from './settings';
 import { cautiousLoads, movedRate, pendingLoad, type Solution } from './solution';
 
@@ -29,11 +29,11 @@ export type Score = 3 | 2 | 1 | 0 | -1 | -2;
  * - 0: the second improves, and the first is worse. The move helps only if another peer moves back.
  * - −1: the move is useless.
  */
-export type Rank = 4 | 3 | 2 | 1 | 0 | -1;
+export type HotMoveRank = 4 | 3 | 2 | 1 | 0 | -1;
 
 /** The rank of a move, and its scores in the first and the second dimension. */
 export interface Ranked {
-  readonly rank: Rank;
+  readonly rank: HotMoveRank;
   readonly first: Score;
   readonly second: Score;
 }
@@ -68,7 +68,7 @@ function ratiosOf(evenRatio: number, perceived: number, minHot: number): Ratios 
 
 const useless: Ranked = { rank: -1, first: -2, second: -2 };
 
-export function rankOf(problem: Problem, solution: Solution): Ranked {
+export function rankOf(problem: HotRegionProblem, solution: Solution): Ranked {
   const { priorities } = problem;
   const isTooSmall = priorities.every(
     (dimension) => movedRate(solution, dimension) < hotSettings.minRate[dimension],
@@ -83,7 +83,7 @@ export function rankOf(problem: Problem, solution: Solution): Ranked {
   return { rank: joinScores(first, second), first, second };
 }
 
-function joinScores(first: Score, second: Score): Rank {
+function joinScores(first: Score, second: Score): HotMoveRank {
   if (first > 0) return second > 0 ? 4 : second === 0 ? 3 : 2;
   if (second <= 0) return -1;
   return first === 0 ? 1 : 0;
@@ -102,7 +102,12 @@ interface Bounds {
   readonly waitsForPending: boolean;
 }
 
-function scoreOf(problem: Problem, solution: Solution, dimension: Dimension, ratios: Ratios): Score {
+function scoreOf(
+  problem: HotRegionProblem,
+  solution: Solution,
+  dimension: HotDimension,
+  ratios: Ratios,
+): Score {
   const { source, target } = cautiousLoads(solution, dimension);
   const isTargetFuller = source < target;
   const high = Math.max(source, target);
@@ -186,7 +191,7 @@ function boundsOf({
   };
 }
 
-function hasPending({ source, target }: Solution, dimension: Dimension): boolean {
+function hasPending({ source, target }: Solution, dimension: HotDimension): boolean {
   return pendingLoad(source, dimension) + pendingLoad(target, dimension) >= 1;
 }
 
@@ -196,7 +201,7 @@ const pendingFactor = 2;
 /** Returns true if the fuller store stays fuller in the worst case, where every pending move narrows the gap. */
 function gapOutlastsPending(
   { source, target }: Solution,
-  dimension: Dimension,
+  dimension: HotDimension,
   isTargetFuller: boolean,
 ): boolean {
   const [from, to] = isTargetFuller ? [target, source] : [source, target];

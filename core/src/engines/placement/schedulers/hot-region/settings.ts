@@ -2,11 +2,11 @@
  * PD's default settings of the hot-region scheduler, under PD's names. Source: tikv/pd
  * pkg/schedule/schedulers/hot_region_config.go.
  */
-import type { Profile } from '../../profile';
-import { type Dimension, type HotResource, reportSeconds } from './dimension';
+import type { PdProfile } from '../../profile';
+import { type HotDimension, type HotResource, reportSeconds } from './dimension';
 
 /** The two dimensions of the load to balance, such as bytes and keys, the more important first. */
-export type Priorities = readonly [Dimension, Dimension];
+export type Priorities = readonly [HotDimension, HotDimension];
 
 export const hotSettings = {
   /** The minimum load that a move must transfer in at least one of the two dimensions. */
@@ -32,7 +32,7 @@ export const hotSettings = {
 export const tiflashTolerance = 0.1;
 
 /** Returns the dimensions by which this version of PD balances peers or leaders. */
-export function prioritiesOf(resource: HotResource, { reportsQueries }: Profile): Priorities {
+export function prioritiesOf(resource: HotResource, { reportsQueries }: PdProfile): Priorities {
   if (resource === 'write-peer') return ['byte', 'key'];
   return [reportsQueries ? 'query' : 'key', 'byte'];
 }
@@ -44,7 +44,7 @@ const storeReportSeconds = 10;
  * Returns how long a finished move still counts as pending. That is longer if the store's load is summed from its
  * Regions' reports, which are rarer than the store's own.
  */
-export function zombieMs(resource: HotResource, firstDimension: Dimension, isTiflash: boolean): number {
+export function zombieMs(resource: HotResource, firstDimension: HotDimension, isTiflash: boolean): number {
   const isFromRegions = resource === 'write-leader' ? firstDimension !== 'query' : isTiflash;
   return hotSettings.maxZombieRounds * 1000 * (isFromRegions ? reportSeconds : storeReportSeconds);
 }

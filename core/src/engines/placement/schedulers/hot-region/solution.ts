@@ -3,7 +3,7 @@
  * swapped with a second peer.
  */
 import type { Region } from '../../model/region';
-import type { Dimension } from './dimension';
+import type { HotDimension } from './dimension';
 import type { HotPeer } from './hot-peer';
 import type { LoadDetail } from './load';
 
@@ -24,7 +24,7 @@ export interface Solution {
 }
 
 /** Returns the net load that moves from the source to the target. It is negative if the reverse move is larger. */
-export function movedRate({ main, revert }: Solution, dimension: Dimension): number {
+export function movedRate({ main, revert }: Solution, dimension: HotDimension): number {
   return main.peer.loads[dimension] - (revert?.peer.loads[dimension] ?? 0);
 }
 
@@ -35,7 +35,7 @@ export function movedRate({ main, revert }: Solution, dimension: Dimension): num
  */
 export function cautiousLoads(
   solution: Solution,
-  dimension: Dimension,
+  dimension: HotDimension,
 ): { readonly source: number; readonly target: number } {
   const { source, target } = solution;
   return movedRate(solution, dimension) >= 0
@@ -44,6 +44,6 @@ export function cautiousLoads(
 }
 
 /** Returns by how much the pending moves will change a store's load, in either direction. */
-export function pendingLoad({ high, low }: LoadDetail, dimension: Dimension): number {
+export function pendingLoad({ high, low }: LoadDetail, dimension: HotDimension): number {
   return high.loads[dimension] - low.loads[dimension];
 }

@@ -17,11 +17,11 @@ import type { Operator } from '../../model/operator';
 import { peerOnStore, type Region } from '../../model/region';
 import { sourcesOf, targetsOf } from './candidates';
 import { isBetter, type RankedSolution } from './compare';
-import type { Dimension } from './dimension';
+import type { HotDimension } from './dimension';
 import type { HotPeer } from './hot-peer';
 import type { LoadDetail } from './load';
 import { operatorsOf } from './operators';
-import type { Problem } from './problem';
+import type { HotRegionProblem } from './problem';
 import { rankOf } from './rank';
 import type { HotMove, Solution } from './solution';
 
@@ -31,7 +31,7 @@ export interface SolutionWithOperators {
 }
 
 /** Returns the best solution, or undefined if no move improves the balance. */
-export function solve(problem: Problem): SolutionWithOperators | undefined {
+export function solve(problem: HotRegionProblem): SolutionWithOperators | undefined {
   const search = new Search(problem);
   for (const source of sourcesOf(problem)) {
     for (const peer of problem.movable.get(source.store.id) ?? []) {
@@ -49,7 +49,7 @@ class Search {
   /** The best solutions so far, all equally good. */
   best: readonly SolutionWithOperators[] = [];
 
-  constructor(private readonly problem: Problem) {}
+  constructor(private readonly problem: HotRegionProblem) {}
 
   tryTargets(source: LoadDetail, main: HotMove): void {
     for (const target of targetsOf(this.problem, source, main)) {
@@ -105,9 +105,9 @@ function isAcceptable({ ranked, revert }: RankedSolution): boolean {
 const balancedDeviation = 0.1;
 
 /** Returns true if the stores are already balanced in the dimension that the move would improve. */
-function isAlreadyBalanced({ priorities }: Problem, { source, ranked }: RankedSolution): boolean {
+function isAlreadyBalanced({ priorities }: HotRegionProblem, { source, ranked }: RankedSolution): boolean {
   const [firstDimension, secondDimension] = priorities;
-  const isBelow = (dimension: Dimension, limit: number) => source.deviation[dimension] < limit;
+  const isBelow = (dimension: HotDimension, limit: number) => source.deviation[dimension] < limit;
   const isFirstBalanced = isBelow(firstDimension, balancedDeviation / 2);
   const isSecondBalanced = isBelow(secondDimension, balancedDeviation);
   if (isFirstBalanced && isSecondBalanced) return true;
@@ -115,7 +115,11 @@ function isAlreadyBalanced({ priorities }: Problem, { source, ranked }: RankedSo
 }
 
 /** Returns a hot peer's Region if it is healthy, satisfies its rules, and still has the peer or leader on that store. */
-function movableRegion(problem: Problem, { regionId }: HotPeer, storeId: number): Region | undefined {
+function movableRegion(
+  problem: HotRegionProblem,
+  { regionId }: HotPeer,
+  storeId: number,
+): Region | undefined {
   const region = problem.regionOf(regionId);
   if (region === undefined || region.downPeers.length > 0 || !isReplicated(problem.view, region)) {
     return undefined;
@@ -127,6 +131,6 @@ function movableRegion(problem: Problem, { regionId }: HotPeer, storeId: number)
   return isStillOnStore ? region : undefined;
 }
 
-function canSendSnapshot({ view, resource }: Problem, region: Region): boolean {
+function canSendSnapshot({ view, resource }: HotRegionProblem, region: Region): boolean {
   return resource === 'write-leader' || snapshotSenderFilter.select(view, region) === undefined;
 }

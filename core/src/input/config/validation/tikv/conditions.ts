@@ -12,7 +12,7 @@ import {
   withReason,
 } from '../check';
 import { flagOf, numberOf, settingTextOf } from '../in-force';
-import { coresTerm, formulaTerm, type Term } from '../terms';
+import { type ConfigTerm, coresTerm, formulaTerm } from '../terms';
 
 export function isOn(key: string): ConfigCondition {
   return { keys: [key], holds: (values) => flagOf(values, key) === true };
@@ -48,7 +48,11 @@ export function fromRelease(release: string): ConfigCondition {
 }
 
 /** Returns a term (a number that a check compares) that is `then` if the condition holds, and `otherwise` if not. */
-export function chooseTerm({ keys, holds }: ConfigCondition, then: Term, otherwise: Term): Term {
+export function chooseTerm(
+  { keys, holds }: ConfigCondition,
+  then: ConfigTerm,
+  otherwise: ConfigTerm,
+): ConfigTerm {
   return {
     keys: [...then.keys, ...otherwise.keys, ...keys],
     of: (values) => (holds(values) ? then : otherwise).of(values),

@@ -9,7 +9,7 @@ import { type Message, message, tr } from '../../../../base/messages/message';
 import { gib, mib } from '../../../../base/units/factors';
 import { type ConfigCheck, type ConfigRefusal, must, when } from '../check';
 import { type EffectiveConfig, numberOf } from '../in-force';
-import { printAmount, type Term } from '../terms';
+import { type ConfigTerm, printAmount } from '../terms';
 import { isPartitioned, since } from './conditions';
 
 const limitKey = 'memory-usage-limit';
@@ -76,7 +76,7 @@ function blockCacheOf(values: EffectiveConfig, memoryBytes: number): BlockCache 
 }
 
 /** The size of the block cache, as an operand for other configuration checks. */
-export const blockCache: Term = {
+export const blockCache: ConfigTerm = {
   keys: cacheKeys,
   of: (values) => {
     const { bytes, text, from } = blockCacheOf(values, values.machine.memoryBytes);

@@ -9,14 +9,14 @@ import { tr } from '../../../../base/messages/message';
 import { gib, mib } from '../../../../base/units/factors';
 import { type ConfigCheck, type ConfigCondition, must, when } from '../check';
 import { numberOf } from '../in-force';
-import { constantTerm, formulaTerm, settingTerm, type Term } from '../terms';
+import { type ConfigTerm, constantTerm, formulaTerm, settingTerm } from '../terms';
 import { catalogueBoundsCheck, chooseTerm, fromRelease, isOn, isPartitioned, since } from './conditions';
 
 /**
  * Returns the term of a key that moved from the section `raftstore` to `coprocessor`. The new key overrides the old
  * key, and `fallback` applies if neither is set.
  */
-function movedSetting(name: string, fallback: Term): Term {
+function movedSetting(name: string, fallback: ConfigTerm): ConfigTerm {
   const [key, oldKey] = [`coprocessor.${name}`, `raftstore.${name}`];
   const usesOldKey: ConfigCondition = {
     keys: [oldKey],
@@ -25,7 +25,7 @@ function movedSetting(name: string, fallback: Term): Term {
   return chooseTerm(usesOldKey, settingTerm(oldKey), settingTerm(key, { fallback }));
 }
 
-const defaultSplitSize: Term = {
+const defaultSplitSize: ConfigTerm = {
   keys: [],
   of: (values) => constantTerm(defaultRegionBytes(values.config.version), 'size').of(values),
 };
@@ -45,7 +45,7 @@ export const splitSize = movedSetting(
  */
 const followsSplitSize = fromRelease('v6.1.0');
 
-const oneAndAHalfTimes = (term: Term, unit: 'size' | 'number') =>
+const oneAndAHalfTimes = (term: ConfigTerm, unit: 'size' | 'number') =>
   formulaTerm('1.5 × {a}', unit, [term], (amount) => Math.floor(1.5 * amount));
 
 const maxSize = movedSetting(
@@ -69,7 +69,7 @@ const maxKeys = settingTerm('coprocessor.region-max-keys', {
  * Returns a check that the maximum is not below the split limit. The fix sets the maximum to 1.5 times that limit, as
  * the defaults do.
  */
-function maxNotBelowSplit(split: Term, max: Term): ConfigCheck {
+function maxNotBelowSplit(split: ConfigTerm, max: ConfigTerm): ConfigCheck {
   const check = must(split, '<=', max);
   return {
     ...check,

@@ -6,7 +6,7 @@
 import { groupBy } from '../../../../base/collections/maps';
 import type { ParsedFile } from '../../../../base/text/tree/node';
 import { find, mapAt, scalarAt } from '../../../../base/text/tree/walk';
-import type { Cluster, Instance, Section } from '../../../cluster/cluster';
+import type { Cluster, FileSection, Instance } from '../../../cluster/cluster';
 import type { PodSet } from '../../../cluster/pod-set';
 import type { Sourced } from '../../../cluster/source';
 import { groupKinds } from '../../../schemas/operator/groups';
@@ -33,7 +33,7 @@ export function readGroups(parsed: ParsedFile, objects: readonly GroupObject[]):
 /** Builds a cluster from its objects in one file. `first` is the first of them, and supplies the name and the namespace. */
 function readCluster(parsed: ParsedFile, objects: readonly GroupObject[], first: GroupObject): Cluster {
   const instances: Instance[] = [];
-  const sections: Section[] = [];
+  const sections: FileSection[] = [];
   const podSets: PodSet[] = [];
   for (const object of objects) {
     const kind = groupKindByName.get(object.kind);

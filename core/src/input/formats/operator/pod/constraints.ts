@@ -3,7 +3,7 @@
 import type { MapNode } from '../../../../base/text/tree/node';
 import { asScalar, entries, find, itemsAt, mapAt, scalarAt, textAt } from '../../../../base/text/tree/walk';
 import { hostnameKey, type Requirement } from '../../../../engines/scheduler/model';
-import type { Constraints, Spread, Term } from '../../../cluster/pod-set';
+import type { AffinityTerm, Constraints, SpreadConstraint } from '../../../cluster/pod-set';
 import { integerAt } from '../decode';
 import { componentKey, instanceKey, isPerPodLabel } from '../pod-labels';
 import { itemsOf } from '../validate/component';
@@ -40,7 +40,7 @@ export function readConstraints(set: PodMaps, identity: PodIdentity): Constraint
   const selectors = [find(own, 'nodeSelector'), find(affinity, 'nodeAffinity'), find(spec, 'nodeSelector')];
   // Pods with the same ports on the host cannot share a Node. A label and an anti-affinity to it have the same effect.
   const portsKey = `host ports of ${hostPorts?.name}`;
-  const byPorts: Term | undefined = hostPorts && {
+  const byPorts: AffinityTerm | undefined = hostPorts && {
     topologyKey: hostnameKey,
     selector: [equalTo(portsKey, '')],
     namespaces: undefined,
@@ -73,7 +73,10 @@ export function readConstraints(set: PodMaps, identity: PodIdentity): Constraint
   };
 }
 
-function readTerm(map: MapNode, { namespace, pod: { labels, uniqueKeys } }: PodIdentity): Term | undefined {
+function readTerm(
+  map: MapNode,
+  { namespace, pod: { labels, uniqueKeys } }: PodIdentity,
+): AffinityTerm | undefined {
   const key = scalarAt(map, 'topologyKey');
   if (key === undefined) return undefined;
   const [selector, namespaceSelector] = [mapAt(map, 'labelSelector'), mapAt(map, 'namespaceSelector')];
@@ -106,7 +109,7 @@ function readTerm(map: MapNode, { namespace, pod: { labels, uniqueKeys } }: PodI
   };
 }
 
-function readSpread(map: MapNode, identity: PodIdentity): Spread | undefined {
+function readSpread(map: MapNode, identity: PodIdentity): SpreadConstraint | undefined {
   const {
     tidbCluster,
     pod: { labels },

@@ -6,7 +6,7 @@
 import type { MapNode, ScalarNode } from '../../../../base/text/tree/node';
 import { booleanOf } from '../../../../base/text/tree/scalar';
 import { asScalar, entries, find, mapAt, scalarAt, textAt } from '../../../../base/text/tree/walk';
-import type { Labels } from '../../../../engines/scheduler/model';
+import type { KubernetesLabels } from '../../../../engines/scheduler/model';
 import type { Container } from '../../../cluster/pod-set';
 import { componentKey, groupKeys, instanceKey } from '../pod-labels';
 import { itemsOf } from '../validate/component';
@@ -28,7 +28,7 @@ export interface PodOrigin {
 }
 
 export interface CreatedPod {
-  readonly labels: Labels;
+  readonly labels: KubernetesLabels;
   /** The keys of further labels, for which no two Pods of a set have the same value. */
   readonly uniqueKeys: readonly string[];
   /** The container of the server. */
@@ -91,7 +91,7 @@ function standardLabels({ instance = '', component }: PodOrigin): [string, strin
 }
 
 /** In v1, TiDB Operator's own labels override those of the manifest (pkg/util/util.go, CombineStringMap). */
-function componentLabels(origin: PodOrigin): Labels {
+function componentLabels(origin: PodOrigin): KubernetesLabels {
   return new Map([...labelsIn(origin.spec), ...labelsIn(origin.pods), ...standardLabels(origin)]);
 }
 
@@ -99,7 +99,7 @@ function componentLabels(origin: PodOrigin): Labels {
  * In v2, the overlay overrides TiDB Operator's labels. Those in `spec.template.metadata` reach only the instance objects
  * (pkg/apiutil/core/v1alpha1/instance.go, PodLabels). PD's microservices lack the labels of v1.
  */
-function groupLabels(origin: PodOrigin): Labels {
+function groupLabels(origin: PodOrigin): KubernetesLabels {
   const { component, pods, instance = '', group = '' } = origin;
   return new Map([
     ...(['tso', 'scheduling', 'scheduler'].includes(component) ? [] : standardLabels(origin)),

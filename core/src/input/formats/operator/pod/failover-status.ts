@@ -6,14 +6,14 @@
 import type { MapNode } from '../../../../base/text/tree/node';
 import { booleanOf } from '../../../../base/text/tree/scalar';
 import { asMap, entries, find, mapAt, textAt } from '../../../../base/text/tree/walk';
-import type { Failover } from '../../../cluster/pod-set';
+import type { PodFailover } from '../../../cluster/pod-set';
 
 /** Returns the failover of the component `key`, if it has one. `addedPods` names so many Pods beyond `replicas`. */
 export function readFailover(
   root: MapNode,
   key: string,
   addedPods: (count: number) => readonly string[],
-): Failover | undefined {
+): PodFailover | undefined {
   const [status, spec] = [mapAt(root, 'status', key), mapAt(root, 'spec', key)];
   const hasStores = key === 'tikv' || key === 'tiflash';
   const pair = find(status, hasStores ? 'failureStores' : 'failureMembers');

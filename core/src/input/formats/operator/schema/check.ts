@@ -18,7 +18,7 @@ import type {
 } from '../../../../base/text/tree/node';
 import { asMap, asSequence, entries, find, resolve } from '../../../../base/text/tree/walk';
 import { celRules } from '../../../schemas/operator/cel-rules';
-import { type Schema, schemaRow } from '../../../schemas/operator/schema';
+import { type OpenApiSchema, schemaRow } from '../../../schemas/operator/schema';
 import { findPath } from '../../keys';
 import { jsonType } from '../decode';
 import { effectiveJson, fieldSchema } from '../json';
@@ -70,7 +70,7 @@ function checkType(context: SchemaContext, node: Exclude<YamlNode, { kind: 'alia
 }
 
 /** Returns a fix that adds or removes quotes, if that gives the value the right type. */
-function quotingFixes(node: ScalarNode, expectedType: NonNullable<Schema['type']>): Fix[] {
+function quotingFixes(node: ScalarNode, expectedType: NonNullable<OpenApiSchema['type']>): Fix[] {
   if (expectedType === 'string')
     return [replacement(message(messages.fixes.quote), true, node, JSON.stringify(node.text))];
   const plain: ScalarNode = { ...node, style: 'plain' };
@@ -224,7 +224,7 @@ function checkItems(context: SchemaContext, list: SequenceNode): Finding[] {
 }
 
 /** Returns the value that must be unique among a list's items, or undefined if the list allows duplicates. */
-function identityOf(item: YamlNode, listSchema: Schema, itemSchema: Schema): Json | undefined {
+function identityOf(item: YamlNode, listSchema: OpenApiSchema, itemSchema: OpenApiSchema): Json | undefined {
   const value = effectiveJson(item, itemSchema);
   if (listSchema.set === true) return value;
   if (listSchema.listMapKeys === undefined) return undefined;
@@ -232,7 +232,7 @@ function identityOf(item: YamlNode, listSchema: Schema, itemSchema: Schema): Jso
 }
 
 /** Returns the token to underline for a list item: the value that names it, or else its first key. */
-function tokenOf(item: YamlNode, listSchema: Schema): Place {
+function tokenOf(item: YamlNode, listSchema: OpenApiSchema): Place {
   const map = asMap(item);
   if (map === undefined) return item;
   const nameValue = find(map, listSchema.listMapKeys?.[0] ?? 'name')?.value;

@@ -4,11 +4,11 @@ import { cached } from '../../../../base/collections/maps';
 import type { Finding } from '../../../../base/findings/finding';
 import { fixTo } from '../../../../base/findings/finding';
 import { nearest } from '../../../../base/findings/nearest';
-import type { Arguments, Template } from '../../../../base/messages/message';
+import type { MessageArguments, Template } from '../../../../base/messages/message';
 import { sameJson } from '../../../../base/text/json/value';
 import type { Place, ScalarNode, YamlNode } from '../../../../base/text/tree/node';
 import { resolveScalar } from '../../../../base/text/tree/scalar';
-import type { Schema } from '../../../schemas/operator/schema';
+import type { OpenApiSchema } from '../../../schemas/operator/schema';
 import * as messages from '../messages';
 import { manifestError } from '../problem';
 
@@ -17,7 +17,7 @@ export interface SchemaContext {
   /** The kind of the manifest, such as `TidbCluster`. */
   readonly kind: string;
   readonly path: string;
-  readonly schema: Schema;
+  readonly schema: OpenApiSchema;
   /** The place to underline if the value has no token of its own. */
   readonly head: Place;
   readonly node: YamlNode | undefined;
@@ -42,7 +42,7 @@ export function checkValue({ schema, path }: SchemaContext, scalar: ScalarNode):
     const args = { key, text, wanted: allowedValues.map((word) => `“${word}”`).join(', ') };
     return [manifestError('operator/unsupported-value', scalar, messages.unsupported, args, path, fixes)];
   }
-  const outOfRange = (template: Template, args: Arguments) => [
+  const outOfRange = (template: Template, args: MessageArguments) => [
     manifestError('operator/out-of-range', scalar, template, { key, ...args }, path),
   ];
   if (typeof value === 'number') {

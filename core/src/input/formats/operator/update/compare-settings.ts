@@ -13,7 +13,7 @@ import { components } from '../../../schemas/operator/tidb-cluster';
 import { configValues } from '../config/config';
 import { manifestRisk } from '../problem';
 import { claimsRequestedStorage, quantityAt } from '../resources';
-import { type Component, componentOf, textOf, valuePlace } from '../validate/component';
+import { componentOf, type ManifestComponent, textOf, valuePlace } from '../validate/component';
 import { replicasOf } from './compare';
 
 const messages = {
@@ -80,12 +80,16 @@ const storedByPd = /^(?:schedule|replication)\./;
  * Reports a configuration change that running Pods do not load, because only the strategy RollingUpdate restarts
  * them. The default is InPlace (pkg/apis/pingcap/v1alpha1/component_spec.go, ConfigUpdateStrategy).
  */
-function checkConfigIsLoaded(spec: MapNode, newComponent: Component, oldComponent: Component): Finding[] {
+function checkConfigIsLoaded(
+  spec: MapNode,
+  newComponent: ManifestComponent,
+  oldComponent: ManifestComponent,
+): Finding[] {
   const strategy =
     textOf(newComponent.map, 'configUpdateStrategy') ?? textOf(spec, 'configUpdateStrategy') ?? 'InPlace';
   const pair = find(newComponent.map, 'config');
   if (strategy === 'RollingUpdate' || pair === undefined) return [];
-  const settingsOf = ({ map }: Component) => {
+  const settingsOf = ({ map }: ManifestComponent) => {
     const config = find(map, 'config')?.value;
     const tiflashConfigs = asMap(config);
     const configs =
@@ -102,7 +106,7 @@ function checkConfigIsLoaded(spec: MapNode, newComponent: Component, oldComponen
 }
 
 /** Reports an update that both grows the volumes and changes the number of Pods. */
-function checkResizeWithScaling(newComponent: Component, oldComponent: Component): Finding[] {
+function checkResizeWithScaling(newComponent: ManifestComponent, oldComponent: ManifestComponent): Finding[] {
   const [size, sizeBefore] = [newComponent, oldComponent].map(({ map }) =>
     quantityAt(mapAt(map, 'requests'), 'storage'),
   );
@@ -115,7 +119,7 @@ function checkResizeWithScaling(newComponent: Component, oldComponent: Component
   ];
 }
 
-function checkTiFlashScaleIn(newComponent: Component, oldComponent: Component): Finding[] {
+function checkTiFlashScaleIn(newComponent: ManifestComponent, oldComponent: ManifestComponent): Finding[] {
   const replicasScalar = scalarAt(newComponent.map, 'replicas');
   const [count, oldCount] = [replicasOf(newComponent.map), replicasOf(oldComponent.map)];
   if (replicasScalar === undefined || count === undefined || oldCount === undefined || count >= oldCount)
@@ -126,8 +130,8 @@ function checkTiFlashScaleIn(newComponent: Component, oldComponent: Component): 
 function checkStorageClass(
   spec: MapNode,
   oldSpec: MapNode,
-  newComponent: Component,
-  oldComponent: Component,
+  newComponent: ManifestComponent,
+  oldComponent: ManifestComponent,
 ): Finding[] {
   const key = 'storageClassName';
   const pair = find(newComponent.map, key) ?? find(spec, key);

@@ -6,7 +6,7 @@
 import { asObject, type Json, type JsonObject, sameJson } from '../../../../base/text/json/value';
 import type { MapNode } from '../../../../base/text/tree/node';
 import { parseKubernetesQuantity } from '../../../../base/units/bytes';
-import { type Schema, schemaOf, schemaRow } from '../../../schemas/operator/schema';
+import { type OpenApiSchema, schemaOf, schemaRow } from '../../../schemas/operator/schema';
 import { effectiveJson, fieldSchema } from '../json';
 
 /** Matches the labels and annotations that tools such as kubectl, Helm, Argo CD and Flux set. */
@@ -94,7 +94,7 @@ export function changedLeaves(
   before: Json | undefined,
   after: Json | undefined,
   path: readonly string[],
-  schema: Schema | undefined,
+  schema: OpenApiSchema | undefined,
 ): Leaf[] {
   const [beforeObject, afterObject] = [asObject(before), asObject(after)];
   if (beforeObject !== undefined && afterObject !== undefined)
@@ -110,7 +110,7 @@ export function changedLeaves(
 function normalize(
   value: Json | undefined,
   path: readonly string[],
-  schema: Schema | undefined,
+  schema: OpenApiSchema | undefined,
 ): Json | undefined {
   const dottedPath = path.join('.');
   const defaultValue = schema?.default ?? operatorDefault(dottedPath);

@@ -3,8 +3,8 @@
 import type { MapNode, Pair, Place } from '../../../../base/text/tree/node';
 import { asMap, asScalar, find, itemsAt, scalarAt, textAt } from '../../../../base/text/tree/walk';
 
-/** One component of a TidbCluster, with its YAML map. It is not the `Component` that sizing counts. */
-export interface Component {
+/** One component of a TidbCluster, with its YAML map. */
+export interface ManifestComponent {
   /**
    * The component's key in `spec`, such as `tikv`. For a PD microservice in `spec.pdms`, it is the service's name,
    * such as `tso`.
@@ -20,7 +20,7 @@ export interface Component {
 /** The components that TiDB Operator validates. It does not validate TiProxy. */
 const validatedComponents = ['pd', 'tikv', 'tidb', 'tiflash', 'ticdc', 'pump'] as const;
 
-export function componentsOf(spec: MapNode): Component[] {
+export function componentsOf(spec: MapNode): ManifestComponent[] {
   const pdServices = itemsOf(spec, 'pdms').map(({ map, head }) => {
     const name = textAt(map, 'name') ?? '';
     return { name, path: `spec.${name}`, map, head };
@@ -28,7 +28,7 @@ export function componentsOf(spec: MapNode): Component[] {
   return [...validatedComponents.flatMap((name) => componentOf(spec, name) ?? []), ...pdServices];
 }
 
-export function componentOf(spec: MapNode | undefined, name: string): Component | undefined {
+export function componentOf(spec: MapNode | undefined, name: string): ManifestComponent | undefined {
   const pair = find(spec, name);
   const map = asMap(pair?.value);
   return pair === undefined || map === undefined

@@ -4,7 +4,7 @@ import { type Template, tr } from '../../../../base/messages/message';
 import type { Pair } from '../../../../base/text/tree/node';
 import { asMap, asScalar, entries, find } from '../../../../base/text/tree/walk';
 import { manifestError } from '../problem';
-import { type Component, type Item, itemsOf, textOf, valuePlace } from './component';
+import { type Item, itemsOf, type ManifestComponent, textOf, valuePlace } from './component';
 
 const missingNameMessage = tr(
   'This environment variable has no name, so TiDB Operator stops working on the cluster. Name it.',
@@ -28,7 +28,7 @@ const missingImageMessage = tr(
   'This container has no image, so TiDB Operator stops working on the cluster. Add “image”.',
 );
 
-export function checkContainers(component: Component): Finding[] {
+export function checkContainers(component: ManifestComponent): Finding[] {
   const { map, path } = component;
   const containerFindings = itemsOf(map, 'additionalContainers').flatMap((item) => {
     if (find(item.map, 'image') !== undefined && textOf(item.map, 'image') !== '') return [];

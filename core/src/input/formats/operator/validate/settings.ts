@@ -13,7 +13,7 @@ import { asScalar, itemsAt, mapAt, scalarAt } from '../../../../base/text/tree/w
 import { parseGoDuration } from '../../../../base/units/duration';
 import { integerAt } from '../decode';
 import { manifestError } from '../problem';
-import type { Component } from './component';
+import type { ManifestComponent } from './component';
 
 /** The consequence, which fills `{stops}` in each of the following messages. */
 const consequence = tr('so TiDB Operator stops working on the cluster');
@@ -42,7 +42,7 @@ const startScriptFlags = [
 const pdUrl = /^https?:\/\/(?:\[[0-9a-f:.%]+\]|[^\s/?#:[\]]+)(?::[0-9]*)?(?:[/?#]\S*)?$/i;
 
 /** Validates the settings of one component. */
-export function checkComponentSettings(component: Component): Finding[] {
+export function checkComponentSettings(component: ManifestComponent): Finding[] {
   const { name, map, path } = component;
   const findings: Finding[] = [];
   if (name === 'tikv') {

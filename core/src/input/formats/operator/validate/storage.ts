@@ -9,7 +9,7 @@ import { booleanOf } from '../../../../base/text/tree/scalar';
 import { asMap, asSequence, find, mapAt, scalarAt } from '../../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../../base/units/bytes';
 import { manifestError } from '../problem';
-import { type Component, itemsOf, textOf, valuePlace } from './component';
+import { itemsOf, type ManifestComponent, textOf, valuePlace } from './component';
 
 const missingStorageMessage = tr(
   '{where} requests no storage, so TiDB Operator stops working on the cluster. Add “requests: {storage: 100Gi}”; “limits” does not count.',
@@ -30,7 +30,7 @@ const unknownVolumeMessage = tr(
   '“{key}” names the volume “{text}”, which is in neither “storageVolumes” nor “additionalVolumes” with a mount. Add it there, or correct the name.',
 );
 
-export function checkStorage(component: Component): Finding[] {
+export function checkStorage(component: ManifestComponent): Finding[] {
   switch (component.name) {
     case 'tiflash':
       return checkClaims(component);
@@ -48,7 +48,7 @@ export function checkStorage(component: Component): Finding[] {
   }
 }
 
-function checkRequest({ map, path, head }: Component, upstreamPath: string): Finding[] {
+function checkRequest({ map, path, head }: ManifestComponent, upstreamPath: string): Finding[] {
   const requests = find(map, 'requests');
   const scalar = scalarAt(asMap(requests?.value), 'storage');
   if (scalar !== undefined && scalar.text !== '') return [];
@@ -64,7 +64,7 @@ function checkRequest({ map, path, head }: Component, upstreamPath: string): Fin
   ];
 }
 
-function checkClaims({ map }: Component): Finding[] {
+function checkClaims({ map }: ManifestComponent): Finding[] {
   const pair = find(map, 'storageClaims');
   // A missing list is skipped, because the check against the schema reports it.
   const list = asSequence(pair?.value);
@@ -90,7 +90,7 @@ function checkClaims({ map }: Component): Finding[] {
   });
 }
 
-function checkVolumes({ map, path }: Component): Finding[] {
+function checkVolumes({ map, path }: ManifestComponent): Finding[] {
   return itemsOf(map, 'storageVolumes').flatMap((item) => {
     const findings: Finding[] = [];
     const namePair = find(item.map, 'name');
@@ -120,7 +120,7 @@ const volumeNameFields: Readonly<Record<string, readonly (readonly [string, stri
 };
 
 /** Reports a field that names a volume which the component does not have. */
-function checkVolumeNames({ name, map, path }: Component): Finding[] {
+function checkVolumeNames({ name, map, path }: ManifestComponent): Finding[] {
   return (volumeNameFields[name] ?? []).flatMap(([key, switchKey, isOnByDefault]) => {
     const pair = find(map, key);
     const volumeName = textOf(map, key) ?? '';

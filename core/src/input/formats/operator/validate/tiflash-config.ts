@@ -13,7 +13,7 @@ import { find, mapAt, resolve } from '../../../../base/text/tree/walk';
 import { findPath } from '../../keys';
 import { configTree } from '../config/config';
 import { manifestError } from '../problem';
-import type { Component } from './component';
+import type { ManifestComponent } from './component';
 
 const logKeys = ['flash.flash_cluster.log', 'flash.proxy.log-file', 'logger.log', 'logger.errorlog'];
 const configPath = 'spec.tiflash.config.config';
@@ -31,7 +31,7 @@ const missingFolderMessage = tr(
   '“{key}” needs a folder above the file, since TiDB Operator mounts it: {text} has none. Write /data0/logs/….',
 );
 
-export function checkTiFlashConfig({ map }: Component): Finding[] {
+export function checkTiFlashConfig({ map }: ManifestComponent): Finding[] {
   const config = configTree(find(mapAt(map, 'config'), 'config')?.value);
   const key = 'flash.overlap_threshold';
   const threshold = resolve(findPath(config, key)?.value);

@@ -13,7 +13,7 @@ import { sourceOf } from '../../../../base/text/tree/place';
 import { asScalar, entries, mapAt, scalarAt } from '../../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../../base/units/bytes';
 import { manifestError } from '../problem';
-import { type Component, componentOf, componentsOf, valuePlace } from './component';
+import { componentOf, componentsOf, type ManifestComponent, valuePlace } from './component';
 import { checkContainers } from './containers';
 import { checkClusterSettings, checkComponentSettings } from './settings';
 import { checkStorage } from './storage';
@@ -91,7 +91,7 @@ const messages = {
 };
 
 /** Reports each resource request that exceeds its limit. Skips `storage`, which sizes a volume and not a container. */
-function checkRequests(component: Component): Finding[] {
+function checkRequests(component: ManifestComponent): Finding[] {
   return ['cpu', 'memory', 'ephemeral-storage'].flatMap((resource) => {
     const [request, limit] = ['requests', 'limits'].map((key) =>
       scalarAt(mapAt(component.map, key), resource),

@@ -8,7 +8,7 @@ import { replacement } from '../../../../base/findings/finding';
 import { nearest } from '../../../../base/findings/nearest';
 import { message, type Template } from '../../../../base/messages/message';
 import type { Place } from '../../../../base/text/tree/node';
-import { constraintOperators, type Rule, ruleRoles } from '../../../../engines/placement/model/rule';
+import { constraintOperators, type PdRule, ruleRoles } from '../../../../engines/placement/model/rule';
 import type { RuleError, RuleErrorCode } from '../../../../engines/placement/rules/rule-error';
 import { type RuleDraft, validateRule } from '../../../../engines/placement/rules/validate';
 import { headOf } from './decode';
@@ -18,7 +18,7 @@ import type { RawRule } from './raw-rule';
 
 export interface CheckedRule {
   /** The rule as PD stores it. Undefined if PD rejects the rule, or if its count of 0 asks to delete it. */
-  readonly rule: Rule | undefined;
+  readonly rule: PdRule | undefined;
   readonly findings: readonly Finding[];
 }
 

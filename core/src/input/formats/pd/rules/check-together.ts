@@ -9,7 +9,7 @@ import { type Message, message, type Template } from '../../../../base/messages/
 import type { Place } from '../../../../base/text/tree/node';
 import { beforeEnd } from '../../../../engines/placement/model/key';
 import type { RuleGroup } from '../../../../engines/placement/model/rule';
-import { compareRules, type Groups } from '../../../../engines/placement/rules/order';
+import { compareRules, type RuleGroups } from '../../../../engines/placement/rules/order';
 import type { RuleError } from '../../../../engines/placement/rules/rule-error';
 import { type RuleList, ruleList } from '../../../../engines/placement/rules/rule-list';
 import type { RuleFile, WrittenRule } from '../../../cluster/placement';
@@ -47,7 +47,7 @@ function duplicateFindings({ rules, groups }: RuleFile): Finding[] {
 /** Rules that are checked together. */
 interface Scope {
   readonly rules: readonly WrittenRule[];
-  readonly groups: Groups;
+  readonly groups: RuleGroups;
   /** True if these are all the rules that PD will have, so that a range without a rule is an error. */
   readonly hasAllRules: boolean;
 }
@@ -58,7 +58,7 @@ interface Scope {
  * have the rules that a group lacks.
  */
 function scopesOf({ shape, rules, groups }: RuleFile): Scope[] {
-  const groupsById: Groups = new Map(groups.map(({ group }): [string, RuleGroup] => [group.id, group]));
+  const groupsById: RuleGroups = new Map(groups.map(({ group }): [string, RuleGroup] => [group.id, group]));
   if (shape === 'bundles') return [{ rules, groups: groupsById, hasAllRules: true }];
   const groupIds = [...new Set(rules.map(({ rule }) => rule.groupId))];
   return groupIds.map((groupId) => ({

@@ -14,9 +14,9 @@ import {
   bundleFields,
   constraintFields,
   type Fields,
-  type FieldType,
   findRuleField,
   groupFields,
+  type RuleFieldType,
   ruleFields,
 } from './fields';
 import { messages, replaceWithWordFix, ruleFinding } from './messages';
@@ -38,7 +38,9 @@ const kindNames: Readonly<Record<ObjectKind, Template>> = {
   group: tr('a group'),
 };
 
-const typeDescriptions: Readonly<Record<FieldType, { readonly name: Template; readonly example: string }>> = {
+const typeDescriptions: Readonly<
+  Record<RuleFieldType, { readonly name: Template; readonly example: string }>
+> = {
   text: { name: tr('a text'), example: '"pd"' },
   integer: { name: tr('a whole number'), example: '3' },
   boolean: { name: tr('true or false'), example: 'true' },
@@ -86,7 +88,7 @@ function unknownKey(key: ScalarNode, objectKind: ObjectKind): Finding {
 }
 
 /** Returns whether a value has a field's type. `null` is valid for every field. */
-function hasType(node: YamlNode, type: FieldType): boolean {
+function hasType(node: YamlNode, type: RuleFieldType): boolean {
   const scalar = asScalar(node);
   if (isNull(scalar)) return true;
   switch (type) {
@@ -112,7 +114,7 @@ function isPlain(scalar: ScalarNode | undefined, pattern: RegExp): boolean {
   return scalar?.style === 'plain' && pattern.test(scalar.text);
 }
 
-function wrongType({ key }: Pair, value: YamlNode, type: FieldType): Finding {
+function wrongType({ key }: Pair, value: YamlNode, type: RuleFieldType): Finding {
   const { name, example } = typeDescriptions[type];
   const args = { key: key.text, wanted: message(name), found: message(actualTypeNameOf(value)), example };
   const scalar = asScalar(value);

@@ -6,9 +6,9 @@
 import type { MapNode, Pair } from '../../../../base/text/tree/node';
 
 /** The type of a field's value. The plurals are lists: of strings, of label constraints and of rules. */
-export type FieldType = 'text' | 'integer' | 'boolean' | 'texts' | 'constraints' | 'rules';
+export type RuleFieldType = 'text' | 'integer' | 'boolean' | 'texts' | 'constraints' | 'rules';
 
-export type Fields = Readonly<Record<string, FieldType>>;
+export type Fields = Readonly<Record<string, RuleFieldType>>;
 
 export const ruleFields: Fields = {
   group_id: 'text',

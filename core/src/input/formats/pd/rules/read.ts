@@ -9,7 +9,7 @@ import type { MapNode, ScalarNode, YamlNode } from '../../../../base/text/tree/n
 import { asMap, asScalar, asSequence } from '../../../../base/text/tree/walk';
 import { decodeKey } from '../../../../engines/placement/encoded-key';
 import type { Key } from '../../../../engines/placement/model/key';
-import type { Rule } from '../../../../engines/placement/model/rule';
+import type { PdRule } from '../../../../engines/placement/model/rule';
 import type {
   ConstraintPlaces,
   LabelWord,
@@ -172,7 +172,7 @@ function labelKeyWord(at: ScalarNode): LabelWord {
   return { kind: 'label-key', text: at.text, at };
 }
 
-function writtenRule(raw: RawRule, rule: Rule): WrittenRule {
+function writtenRule(raw: RawRule, rule: PdRule): WrittenRule {
   return {
     rule,
     at: raw.head,

@@ -11,7 +11,7 @@ import { message } from '../../../../base/messages/message';
 import { removeBranch } from '../../../../base/text/edit/remove-branch';
 import type { MapNode, Pair } from '../../../../base/text/tree/node';
 import { entries, find, resolve } from '../../../../base/text/tree/walk';
-import type { Field } from '../../../schemas/tiup/field';
+import type { TopologyField } from '../../../schemas/tiup/field';
 import { newerFields, objectFields, removedFields, synonyms } from '../../../schemas/tiup/topology';
 import { isNull } from '../decode';
 import { maxHandWrittenKeys } from '../items';
@@ -19,11 +19,11 @@ import { shapeFixTitles, unknownField, wrongType } from './messages';
 import { checkValue, tiupShapeError, wrongFieldTypeError } from './value';
 
 const indexByName = remembered(
-  (fields: readonly Field[]) => new Map(fields.map((field) => [field.name, field])),
+  (fields: readonly TopologyField[]) => new Map(fields.map((field) => [field.name, field])),
 );
 
 /** Returns the findings for a map. `where` is the map's name in messages, such as `tikv_servers` or `global`. */
-export function checkFields(map: MapNode, fields: readonly Field[], where: string): Finding[] {
+export function checkFields(map: MapNode, fields: readonly TopologyField[], where: string): Finding[] {
   const fieldsByName = indexByName(fields);
   const findings: Finding[] = [];
   for (const pair of entries(map)) {
@@ -35,7 +35,7 @@ export function checkFields(map: MapNode, fields: readonly Field[], where: strin
 }
 
 /** Checks the value of one field. A missing or null value means the default. */
-function checkField(pair: Pair, field: Field): Finding[] {
+function checkField(pair: Pair, field: TopologyField): Finding[] {
   const value = resolve(pair.value);
   if (value === undefined || (value.kind === 'scalar' && isNull(value))) return [];
   switch (field.type) {
@@ -66,7 +66,7 @@ function checkField(pair: Pair, field: Field): Finding[] {
 function unknownFieldFinding(
   pair: Pair,
   map: MapNode,
-  fieldsByName: ReadonlyMap<string, Field>,
+  fieldsByName: ReadonlyMap<string, TopologyField>,
   where: string,
 ): Finding {
   const key = pair.key.text;
@@ -119,7 +119,7 @@ function isEmpty(pair: Pair): boolean {
 }
 
 /** Returns the field that an unknown key most likely means. */
-function likelyField(key: string, fieldsByName: ReadonlyMap<string, Field>): string | undefined {
+function likelyField(key: string, fieldsByName: ReadonlyMap<string, TopologyField>): string | undefined {
   const synonym = synonyms.get(key.toLowerCase());
   return synonym !== undefined && fieldsByName.has(synonym) ? synonym : nearest(key, fieldsByName.keys());
 }

@@ -2,30 +2,35 @@
 
 import type { Finding, Fix } from '../../../../base/findings/finding';
 import { newFinding, replacement } from '../../../../base/findings/finding';
-import { type Arguments, type Message, message, type Template } from '../../../../base/messages/message';
+import {
+  type Message,
+  type MessageArguments,
+  message,
+  type Template,
+} from '../../../../base/messages/message';
 import { replaceScalar } from '../../../../base/text/edit/edit';
 import type { MapNode, Pair, Place, ScalarNode, YamlNode } from '../../../../base/text/tree/node';
 import { entries, resolve } from '../../../../base/text/tree/walk';
-import type { FieldType } from '../../../schemas/tiup/field';
+import type { TopologyFieldType } from '../../../schemas/tiup/field';
 import { decodeBool, decodeInt, isNull } from '../decode';
 import { found as foundWords, portRange, shapeFixTitles, truncatedNumber, wrongType } from './messages';
 
 /** A YAML node after its alias, if any, has been resolved. */
-export type Resolved = Exclude<YamlNode, { kind: 'alias' }>;
+export type UnaliasedNode = Exclude<YamlNode, { kind: 'alias' }>;
 
 /** Returns an error for a fault that makes TiUP reject the file. */
 export function tiupShapeError(
   code: string,
   at: Place,
   template: Template,
-  args: Arguments = {},
+  args: MessageArguments = {},
   fixes: readonly Fix[] = [],
 ): Finding {
   return newFinding(code, 'error', at, template, { args, fixes });
 }
 
 /** Describes a value of the wrong type for a message. */
-export function describeYamlValue(node: Resolved | undefined): Message {
+export function describeYamlValue(node: UnaliasedNode | undefined): Message {
   if (node === undefined) return message(foundWords.empty);
   if (node.kind === 'sequence') return message(foundWords.list);
   if (node.kind === 'map') return message(foundWords.map);
@@ -35,10 +40,10 @@ export function describeYamlValue(node: Resolved | undefined): Message {
 }
 
 /** The field types without nested fields. `fields.ts` checks the other types. */
-type PlainType = Exclude<FieldType, 'resource-control' | 'remote-config' | 'external-alertmanagers'>;
+type PlainType = Exclude<TopologyFieldType, 'resource-control' | 'remote-config' | 'external-alertmanagers'>;
 
 /** Returns the findings about the value of `pair`. */
-export function checkValue(pair: Pair, value: Resolved, type: PlainType): Finding[] {
+export function checkValue(pair: Pair, value: UnaliasedNode, type: PlainType): Finding[] {
   switch (type) {
     case 'string':
       return value.kind === 'scalar' ? [] : [wrongFieldTypeError(pair, value, wrongType.text)];
@@ -66,7 +71,7 @@ export function checkValue(pair: Pair, value: Resolved, type: PlainType): Findin
  */
 export function wrongFieldTypeError(
   pair: Pair,
-  value: Resolved | undefined,
+  value: UnaliasedNode | undefined,
   template: Template,
   at: YamlNode = pair.key,
 ): Finding {
@@ -77,7 +82,7 @@ export function wrongFieldTypeError(
   });
 }
 
-function checkNumber(pair: Pair, value: Resolved, type: PlainType): Finding[] {
+function checkNumber(pair: Pair, value: UnaliasedNode, type: PlainType): Finding[] {
   if (value.kind !== 'scalar') return [wrongFieldTypeError(pair, value, wrongType.integer)];
   const number = decodeInt(value);
   // A template expression such as `{{ port }}` has no value yet, so it is not reported.
@@ -114,7 +119,7 @@ function isPort(value: number, allowsDisabling: boolean): boolean {
   return value === 0 || (value >= 1 && value <= 65535) || (allowsDisabling && value === -1);
 }
 
-function checkBool(pair: Pair, value: Resolved): Finding[] {
+function checkBool(pair: Pair, value: UnaliasedNode): Finding[] {
   if (value.kind === 'scalar' && (decodeBool(value) !== undefined || value.template)) return [];
   const quoteFixes = value.kind === 'scalar' ? removeQuotesFix(value, decodeBool) : [];
   return [{ ...wrongFieldTypeError(pair, value, wrongType.boolean), fixes: quoteFixes }];
@@ -137,7 +142,7 @@ function checkScalars(map: MapNode): Finding[] {
   });
 }
 
-function checkList(pair: Pair, value: Resolved, itemKind: 'scalar' | 'map'): Finding[] {
+function checkList(pair: Pair, value: UnaliasedNode, itemKind: 'scalar' | 'map'): Finding[] {
   if (value.kind !== 'sequence') return [wrongFieldTypeError(pair, value, wrongType.list)];
   return value.items.flatMap((item) => {
     const node = resolve(item);

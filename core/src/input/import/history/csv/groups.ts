@@ -1,13 +1,13 @@
 /** Sorts the series of a history into groups that measure one thing. Only the series of one group are added up. */
 
 import { groupBy } from '../../../../base/collections/maps';
-import { addressIn, type KnownStore, namesTiflash, type Places, placeIn, placesOf } from '../known';
+import { addressIn, type KnownLabelValues, type KnownStore, namesTiflash, placeIn, placesOf } from '../known';
 import { type Meaning, meaningOf } from './meaning';
 import type { SizeSeries } from './series';
 import { areProportional } from './sums';
 
 /** One series, or those of several stores or zones that have the same measure. */
-export interface Group extends Meaning {
+export interface SeriesGroup extends Meaning {
   readonly series: readonly SizeSeries[];
   /** What their names have in common, such as `@` for addresses, or `zone #`. */
   readonly shape: string;
@@ -21,7 +21,7 @@ interface Described {
 }
 
 /** Returns the groups. A thing that the file has in two units is in them once. */
-export function groupsOf(all: readonly SizeSeries[], stores: readonly KnownStore[]): Group[] {
+export function groupsOf(all: readonly SizeSeries[], stores: readonly KnownStore[]): SeriesGroup[] {
   const places = placesOf(stores);
   const described = all.map((one): Described => {
     const said = meaningOf(labelsOf(one));
@@ -55,7 +55,7 @@ const labelsOf = ({ column, row }: SizeSeries) =>
 export const identityOf = (one: SizeSeries) => labelsOf(one).join('\n').toLowerCase();
 
 /** Of two columns that have the same sizes in different units, keeps the fuller one, or else that of the smaller unit. */
-function inOneUnit(all: readonly Described[], places: readonly Places[]): Described[] {
+function inOneUnit(all: readonly Described[], places: readonly KnownLabelValues[]): Described[] {
   const rankOf = ({ column }: SizeSeries) => 'bkmgtp'.indexOf(column.unit?.charAt(0).toLowerCase() ?? 'p');
   const alike = groupBy(all, ({ one, kind }) =>
     one.row !== '' || namesPart(identityOf(one), places) ? identityOf(one) : kind,
@@ -79,13 +79,13 @@ const ordinal =
   /\d+(?:[a-z](?![a-z]))?|(?<=(?:kv|store|node|zone|\baz|rack)[-_ ]|(?:节点|可用区|机房) ?)[a-z一二三四五六七八九十](?![a-z])/g;
 
 /** Returns whether a label has an address, a zone or a number. */
-const namesPart = (label: string, places: readonly Places[]) =>
+const namesPart = (label: string, places: readonly KnownLabelValues[]) =>
   label.toLowerCase().search(ordinal) >= 0 ||
   addressIn(label) !== undefined ||
   places.some((level) => placeIn(label, level));
 
 /** Returns a label with a sign in the place of its address, zone and numbers. */
-function shapeOfLabel(label: string, places: readonly Places[]): string {
+function shapeOfLabel(label: string, places: readonly KnownLabelValues[]): string {
   // A label such as `tikv-1 (new)` may have a remark of its own. What it says about the measure is known already.
   const text = label
     .toLowerCase()

@@ -1,7 +1,7 @@
 /** Reads the rows of titles, groups, names and units above the values of a sheet into one heading for each column. */
 
 import { groupBy } from '../../../../base/collections/maps';
-import { isUnitRow, type Layout, type Row } from './layout';
+import { isUnitRow, type SheetLayout, type SheetRow } from './layout';
 import { isUnit, unitOf, withoutUnit } from './sizes';
 import { isTimeName } from './times';
 
@@ -24,9 +24,9 @@ const countName =
   /^(?:no\.?|#|序号|(?:tikv )?(?:stores|nodes)|regions|rows|tables)$|\b(?:count|[qt]ps|connections)\b|数量?$/i;
 
 /** Returns a heading for each column, including that of the times. */
-export function headingsOf(rows: readonly Row[], layout: Layout): Heading[] {
+export function headingsOf(rows: readonly SheetRow[], layout: SheetLayout): Heading[] {
   const { timeColumn, nameRow, firstRow } = layout;
-  const cellsOf = (row: Row) => row.filter((cell, column) => cell !== '' && column !== timeColumn);
+  const cellsOf = (row: SheetRow) => row.filter((cell, column) => cell !== '' && column !== timeColumn);
   const top = nameRow < 0 ? firstRow : topOf(rows, layout);
   const header = rows.slice(top, firstRow).filter((row) => cellsOf(row).length > 0);
   // A row with a single unit may be one cell that was merged across all columns.
@@ -59,11 +59,11 @@ export function headingsOf(rows: readonly Row[], layout: Layout): Heading[] {
 }
 
 /** Returns the first row of the header. The rows of groups stand directly above the names, and the titles above those. */
-function topOf(rows: readonly Row[], { timeColumn, nameRow }: Layout): number {
+function topOf(rows: readonly SheetRow[], { timeColumn, nameRow }: SheetLayout): number {
   const names = rows[nameRow] ?? [];
   const needsGroups =
     names[timeColumn] === '' || new Set(names.filter(Boolean)).size < names.filter(Boolean).length;
-  const isOfGroups = (row: Row) => {
+  const isOfGroups = (row: SheetRow) => {
     const [first, second] = row.filter((cell, column) => cell !== '' && column !== timeColumn);
     const label = row[timeColumn] ?? '';
     if (first === undefined || row.some((cell) => /[:：]$/.test(cell))) return false;
@@ -81,7 +81,7 @@ function topOf(rows: readonly Row[], { timeColumn, nameRow }: Layout): number {
  * Returns a column's text in each row of the header. A spreadsheet saves a merged cell only in its first column, so an
  * empty cell continues the one on its `left`, until a wider group ends.
  */
-function textsAbove(header: readonly Row[], column: number, left: readonly string[]): string[] {
+function textsAbove(header: readonly SheetRow[], column: number, left: readonly string[]): string[] {
   const cells = header.map((row) => (row[column] ?? '').replace(/\s+/g, ' ').slice(0, 200));
   const first = cells.findIndex(Boolean);
   return cells.map((cell, level) => {

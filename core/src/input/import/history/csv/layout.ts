@@ -6,9 +6,9 @@ import { meaningOf } from './meaning';
 import { isSize, isUnit, unitOf } from './sizes';
 import { isDate, isTime, isTimeName } from './times';
 
-export type Row = readonly string[];
+export type SheetRow = readonly string[];
 
-export interface Layout {
+export interface SheetLayout {
   readonly delimiter: CsvDelimiter;
   readonly timeColumn: number;
   /** -1 if the file has no header. */
@@ -29,7 +29,7 @@ export function looksLikeHistory(head: string): boolean {
 }
 
 /** Returns the layout of a history, or undefined if the first lines of the text show none. */
-export function layoutOf(text: string): Layout | undefined {
+export function layoutOf(text: string): SheetLayout | undefined {
   const head = text
     .slice(0, 65_536)
     .split(/\r\n?|\n/, 30)
@@ -41,17 +41,17 @@ export function layoutOf(text: string): Layout | undefined {
   return undefined;
 }
 
-const isHeader = (row: Row) => row.length > 1 && row.slice(1).some(Boolean) && !row.some(isDate);
+const isHeader = (row: SheetRow) => row.length > 1 && row.slice(1).some(Boolean) && !row.some(isDate);
 
 /** Returns whether a row has only units beside its label, as `Unit,GB,GB` has. */
-export const isUnitRow = (row: Row, timeColumn: number) =>
+export const isUnitRow = (row: SheetRow, timeColumn: number) =>
   row.every((cell, column) => column === timeColumn || cell === '' || isUnit(cell));
 
 /** Finds a header above a column of times, or else the first row that begins with a date and has a size. */
-function layoutOfRows(rows: readonly Row[]): Omit<Layout, 'delimiter'> | undefined {
+function layoutOfRows(rows: readonly SheetRow[]): Omit<SheetLayout, 'delimiter'> | undefined {
   // A column that has only the name of a time is taken last, so that the refusal can name its row.
-  let unread: Omit<Layout, 'delimiter'> | undefined;
-  const hasValues = remembered((row: Row) => row.some(isSize) || row.some(isDate));
+  let unread: Omit<SheetLayout, 'delimiter'> | undefined;
+  const hasValues = remembered((row: SheetRow) => row.some(isSize) || row.some(isDate));
   for (const [index, row] of rows.entries()) {
     const first = row.findIndex(Boolean);
     if (isDate(row[first] ?? '') && row.slice(first + 1).some(isSize)) {
@@ -85,7 +85,11 @@ function layoutOfRows(rows: readonly Row[]): Omit<Layout, 'delimiter'> | undefin
 }
 
 /** Returns the column with the most times. Of `Month` and `Date` with as many, that is `Date`. */
-function finestOf(columns: readonly number[], header: Row, values: readonly Row[]): number | undefined {
+function finestOf(
+  columns: readonly number[],
+  header: SheetRow,
+  values: readonly SheetRow[],
+): number | undefined {
   const scoreOf = (column: number) => {
     const { size } = new Set(values.map((row) => row[column] ?? '').filter(isTime));
     return size > 0 && /date|日期/i.test(header[column] ?? '') ? size + 0.5 : size;
@@ -94,7 +98,7 @@ function finestOf(columns: readonly number[], header: Row, values: readonly Row[
 }
 
 /** Returns a column of dates with any name, if the name of another column shows that the file has sizes. */
-function datedBesideSizes(header: Row, first: Row = []): number | undefined {
+function datedBesideSizes(header: SheetRow, first: SheetRow = []): number | undefined {
   const column = first.findIndex((cell, at) => at > 0 && header[at] && isDate(cell));
   const namesSizes = (name: string, at: number) =>
     isSize(first[at] ?? '') && ((unitOf(name) ?? 'B') !== 'B' || meaningOf([name]).measure === 'used');
@@ -102,7 +106,7 @@ function datedBesideSizes(header: Row, first: Row = []): number | undefined {
 }
 
 /** Returns whether rows have figures beside their times, or nothing at all, as before a store's first day. */
-function hasSizes(rows: readonly Row[], timeColumn: number): boolean {
+function hasSizes(rows: readonly SheetRow[], timeColumn: number): boolean {
   const cells = rows.flatMap((row) => row.toSpliced(timeColumn, 1));
   return cells.some((cell) => /^\d/.test(cell)) || cells.every((cell) => /^(?:|null|undefined)$/.test(cell));
 }

@@ -3,7 +3,7 @@
 import { groupBy } from '../../../../base/collections/maps';
 import { sum } from '../../../../base/collections/sum';
 import { addressIn, type KnownStore, namesTiflash } from '../known';
-import { type Group, groupsOf, identityOf } from './groups';
+import { groupsOf, identityOf, type SeriesGroup } from './groups';
 import { type SizeSeries, statisticsOf } from './series';
 import { partsOf } from './sums';
 
@@ -39,13 +39,13 @@ const maxBytes = 1e17;
 /** Of the columns whose names do not say so, only this many of the largest are tried as totals. */
 const maxUnnamedTotals = 4;
 
-const seriesIn = (groups: readonly Group[]) => groups.flatMap(({ series }) => series);
-const sizeOf = ({ series }: Group) => sum(series.map(({ most }) => most));
-const changesOf = ({ series }: Group) => Math.max(...series.map(({ changes }) => changes));
-const isSingle = ({ series }: Group) => series.length === 1;
-const isUsed = ({ measure }: Group) => measure === 'used';
+const seriesIn = (groups: readonly SeriesGroup[]) => groups.flatMap(({ series }) => series);
+const sizeOf = ({ series }: SeriesGroup) => sum(series.map(({ most }) => most));
+const changesOf = ({ series }: SeriesGroup) => Math.max(...series.map(({ changes }) => changes));
+const isSingle = ({ series }: SeriesGroup) => series.length === 1;
+const isUsed = ({ measure }: SeriesGroup) => measure === 'used';
 /** Returns whether a column says that it has all the used space, as `Used` and `TiKV` do and `tikv-1` does not. */
-const claimsAll = (group: Group) =>
+const claimsAll = (group: SeriesGroup) =>
   isSingle(group) && (isUsed(group) || group.namesTikv) && !/[#@<]/.test(group.shape);
 
 /** Returns the used space among the series of a file. `chosen` has the names or numbers that the user gave. */
@@ -101,7 +101,7 @@ export function usedSeriesOf(
 }
 
 /** Returns whether a group is the size of the disks. As in the output of `df`, it may be called `Size` or `Total`. */
-function isCapacity(group: Group, all: readonly Group[]): boolean {
+function isCapacity(group: SeriesGroup, all: readonly SeriesGroup[]): boolean {
   if (isUsed(group) || group.measure === 'available') return false;
   // Disks change seldom, and the data all the time.
   const isSteady = all.some((other) => changesOf(other) > 2 * changesOf(group));
@@ -110,14 +110,14 @@ function isCapacity(group: Group, all: readonly Group[]): boolean {
 }
 
 interface GroupSum {
-  readonly total: Group;
-  readonly parts: readonly Group[];
-  readonly foreign: readonly Group[];
+  readonly total: SeriesGroup;
+  readonly parts: readonly SeriesGroup[];
+  readonly foreign: readonly SeriesGroup[];
 }
 
 /** Returns the columns that are the sum of others, the largest first. */
-function sumsAmong(groups: readonly Group[]): GroupSum[] {
-  const isForeign = ({ measure }: Group) => measure === 'other' || measure === 'available';
+function sumsAmong(groups: readonly SeriesGroup[]): GroupSum[] {
+  const isForeign = ({ measure }: SeriesGroup) => measure === 'other' || measure === 'available';
   return groups
     .filter((group) => isSingle(group) && !isForeign(group))
     .sort((a, b) => sizeOf(b) - sizeOf(a))
@@ -137,7 +137,7 @@ type Choice = Pick<UsedSeries, 'added' | 'parts' | 'total'>;
 
 /** Chooses the column that is the sum of others, or else the only one whose name says that it is the total. */
 function byTotal(
-  candidates: readonly Group[],
+  candidates: readonly SeriesGroup[],
   [largest, ...smaller]: readonly GroupSum[],
 ): Choice | undefined {
   const named = preferred(
@@ -151,7 +151,7 @@ function byTotal(
   if (!isUsed(group) && rest.some((one) => isSingle(one) && isUsed(one))) return undefined;
   if (largest === undefined) {
     // A total that is larger than the used space of the stores has something else in it.
-    const outranks = (one: Group) => isUsed(one) || sizeOf(one) > 1.1 * total.most;
+    const outranks = (one: SeriesGroup) => isUsed(one) || sizeOf(one) > 1.1 * total.most;
     if (!isUsed(group) && rest.some(outranks)) return undefined;
     return { added: [total], parts: rest.find((one) => !isSingle(one))?.series ?? [], total };
   }
@@ -164,7 +164,7 @@ function byTotal(
 }
 
 /** Chooses the one group that its name sets above the others. */
-function byNames(candidates: readonly Group[]): Choice {
+function byNames(candidates: readonly SeriesGroup[]): Choice {
   const [best, rival] = preferred(candidates, [
     ({ shape, measure }) => /^@(?:-store-#)?(?: value)?$/.test(shape) && measure !== 'capacity',
     isUsed,
@@ -178,9 +178,9 @@ function byNames(candidates: readonly Group[]): Choice {
 
 /** Narrows the groups by each test in turn that any of them passes. */
 function preferred(
-  groups: readonly Group[],
-  tests: readonly ((group: Group) => boolean)[],
-): readonly Group[] {
+  groups: readonly SeriesGroup[],
+  tests: readonly ((group: SeriesGroup) => boolean)[],
+): readonly SeriesGroup[] {
   return tests.reduce((left, test) => (left.some(test) ? left.filter(test) : left), groups);
 }
 
