@@ -3,10 +3,10 @@
  * verdict's `topic` names the part of the report with the details.
  */
 
+import { lacksCapacity } from '../answers/conditions/shortage';
 import { unreadForCounts } from '../answers/conditions/unread';
 import { judgedOutcome } from '../answers/objectives/judgement';
 import { judgingObjectives, type NamedObjectiveJudgement } from '../answers/objectives/objectives';
-import { lacksCapacity } from '../answers/size/outcome';
 import { sizingVerdict } from '../answers/size/quick-size';
 import { asStated, provenOf } from '../answers/size/schedule/expected';
 import { survivalOutcome } from '../answers/survive/survive';

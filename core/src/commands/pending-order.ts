@@ -3,7 +3,7 @@
  * buy them, so the purchase request asks for them until they are deployed.
  */
 
-import { lacksCapacity } from '../answers/size/outcome';
+import { lacksCapacity } from '../answers/conditions/shortage';
 import { boughtIn } from '../answers/size/prices/purchases';
 import { quickSize } from '../answers/size/quick-size';
 import { withFields } from '../base/collections/lazy-fields';

@@ -9,10 +9,10 @@ import type { Result } from '../base/result';
 import { type Steps, toEnd } from '../base/steps';
 import type { Wanted } from '../generate/what-if/control-definition';
 import { horizonOf } from '../input/formats/plan/period';
-import { describeCluster } from '../model/description/describe';
 import { chosenRemedy, type RemedyKind } from '../model/results/remedy';
 import type { PurchasePlan } from '../model/results/size/purchase-plan';
 import type { OpenedCluster, Proposal } from '../workspace/proposal/proposal';
+import { descriptionOf } from '../workspace/proposal/proposal';
 import { keptHistoryOf } from '../workspace/tree/history';
 import { type DeployedVersion, type PendingOrder, pendingOrder } from './pending-order';
 import { findingRemedies, sizeDescribed } from './size';
@@ -58,8 +58,6 @@ export function savedPlanOf(files: Proposal, options: RemedyOptions): PurchasePl
     horizon: horizonOf(files.plan),
   });
 }
-
-const descriptionOf = ({ cluster, plan }: OpenedCluster) => describeCluster(cluster, plan);
 
 function planOf(
   files: Proposal,

@@ -8,13 +8,7 @@ import type { Unrendered } from '../../base/messages/rendered';
 import { hasGrowth } from '../../model/capacity/limit/deciding';
 import type { Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
-import {
-  type AnswerOutcome,
-  type Condition,
-  type ConditionName,
-  headlineOf,
-  type OutcomeStatus,
-} from '../../model/results/outcome';
+import { type AnswerOutcome, headlineOf } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
 import type { SizeResult } from '../../model/results/size-result';
 import {
@@ -371,33 +365,4 @@ function objectiveCheck(described: Description, judgement: NamedObjectiveJudgeme
       ? trouble('unknown', message(messages[missing]))
       : { ...trouble('unknown', why), likelyHolds };
   return { what, trouble: unknownTrouble, rests: [missingFact, ...rests] };
-}
-
-/** The conditions of `size` that more or larger nodes can cure. */
-export const capacityConditions: readonly ConditionName[] = [
-  'nodes',
-  'machines',
-  'memory',
-  'disks',
-  'load',
-  'repair',
-  'disk-speed',
-  'tidb-cpu',
-  'network',
-  'pd-load',
-  'hot-region',
-];
-
-/** Returns true for a status that is known not to be ok. */
-export function isShortage(status: OutcomeStatus): boolean {
-  return status === 'warning' || status === 'failed';
-}
-
-/** Returns true if a condition of capacity fails or warns. */
-export function lacksCapacity({ conditions }: Pick<Unrendered<AnswerOutcome>, 'conditions'>): boolean {
-  return conditions.some(isLackOfCapacity);
-}
-
-export function isLackOfCapacity({ what, status, guess }: Omit<Condition, 'reason'>): boolean {
-  return capacityConditions.includes(what) && (isShortage(status) || guess !== undefined);
 }

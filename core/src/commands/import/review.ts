@@ -1,7 +1,7 @@
 /** Checks the last forecast against a new history, and asks `size` what must be ordered now. */
 
+import { lacksCapacity } from '../../answers/conditions/shortage';
 import { fileSystemAssumptions } from '../../answers/size/disk-contents/file-system';
-import { lacksCapacity } from '../../answers/size/outcome';
 import { present } from '../../base/collections/present';
 import {
   type Language,

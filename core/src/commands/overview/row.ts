@@ -1,8 +1,8 @@
 /** Copies the figures of one cluster from the answers of `check`, `survive` and `size` into its row. */
 
 import { figureDaysOf } from '../../answers/conditions/figure-days';
+import { capacityConditions, lacksCapacity } from '../../answers/conditions/shortage';
 import { isEnough } from '../../answers/size/order';
-import { capacityConditions, lacksCapacity } from '../../answers/size/outcome';
 import { message, render, tr } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
 import type { Steps } from '../../base/steps';

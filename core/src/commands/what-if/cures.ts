@@ -3,7 +3,7 @@
  * each step leaves to do and on its price. `remedy-search.ts` then tries the whole.
  */
 
-import { isShortage } from '../../answers/size/outcome';
+import { isShortage } from '../../answers/conditions/shortage';
 import { cached, groupBy } from '../../base/collections/maps';
 import { once, remembered } from '../../base/collections/remembered';
 import type { SizedRole } from '../../base/facts/hardware';

@@ -1,8 +1,8 @@
 /** Works out the effect of a proposal for a buyer: what it buys, what it adds to the bill, and how long it lasts. */
 
+import { capacityConditions, lacksCapacity } from '../../answers/conditions/shortage';
 import { budgetReasons } from '../../answers/size/arithmetic/budget-reasons';
 import { loadReasons } from '../../answers/size/arithmetic/load-reasons';
-import { capacityConditions, lacksCapacity } from '../../answers/size/outcome';
 import { cents, followsHardware } from '../../answers/size/prices/bill';
 import { boughtIn, purchasesOf } from '../../answers/size/prices/purchases';
 import { deliveriesOf, givesNodesBack } from '../../answers/size/schedule/deliveries';

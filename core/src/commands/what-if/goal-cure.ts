@@ -1,8 +1,8 @@
 /** Finds what ends a missed objective that more nodes would not end: a fix of `check` for `survive`, or the cure of `restore`. */
 
+import { isShortage } from '../../answers/conditions/shortage';
 import { judgingObjectives } from '../../answers/objectives/objectives';
 import { judgeRestore } from '../../answers/objectives/restore';
-import { isShortage } from '../../answers/size/outcome';
 import { provenOf } from '../../answers/size/schedule/expected';
 import { plannedMonths } from '../../answers/size/schedule/period';
 import { groupBy } from '../../base/collections/maps';

@@ -3,7 +3,7 @@
  * offered only if `size` then finds no shortage that another remedy would end. So the price and the date are those that the edited files give.
  */
 
-import { isLackOfCapacity } from '../../answers/size/outcome';
+import { isLackOfCapacity } from '../../answers/conditions/shortage';
 import { trialSize } from '../../answers/size/quick-size';
 import { withFields } from '../../base/collections/lazy-fields';
 import { once, remembered } from '../../base/collections/remembered';
@@ -13,13 +13,14 @@ import { rendered, unpublished } from '../../base/messages/rendered';
 import { clusterErrors } from '../../check/analyse';
 import { horizonOf } from '../../input/formats/plan/period';
 import { isTrialCluster } from '../../input/formats/plan/trial-cluster';
-import { type Description, describeCluster } from '../../model/description/describe';
+import type { Description } from '../../model/description/describe';
 import { type Condition, markOf } from '../../model/results/outcome';
 import type { Remedy, RemedyKind } from '../../model/results/remedy';
 import type { QuickSizeResult } from '../../model/results/size-result';
 import { isWorse } from '../../model/results/verdict';
 import { lackOfNodes } from '../../workspace/kubectl/grown-pools';
-import type { OpenedCluster, Proposal } from '../../workspace/proposal/proposal';
+import type { Proposal } from '../../workspace/proposal/proposal';
+import { descriptionOf } from '../../workspace/proposal/proposal';
 import { addedNodes, type TriedProposal, withOrders } from './attempt';
 import { Cures } from './cures';
 import { effectOf, type RemedyEffect, type RemedyOptions } from './effect';
@@ -46,8 +47,6 @@ export interface TriedRemedy {
   /** How many of the shortages that remain rest on no guess. */
   readonly provenRemains: number;
 }
-
-export const descriptionOf = ({ cluster, plan }: OpenedCluster) => describeCluster(cluster, plan);
 
 /** Why an attempt is no remedy. `what` is the condition that it leaves. */
 export interface RemedyObstacle {

@@ -1,10 +1,10 @@
 /** Measures what a proposal still lacks, and what it costs with the nodes that it lacks. The search for cures compares by that. */
 
+import { isShortage } from '../../answers/conditions/shortage';
 import { poolShortageOf } from '../../answers/size/memory/pools';
 import { proposedOrdersOf } from '../../answers/size/needs';
 import type { Order } from '../../answers/size/order';
 import { noCountTrouble } from '../../answers/size/out-of-reach';
-import { isShortage } from '../../answers/size/outcome';
 import { hasUnpricedTraffic } from '../../answers/size/prices/list-notes';
 import { listedCosts, newNodePrice } from '../../answers/size/prices/machines';
 import { deliveriesOf, givesNodesBack } from '../../answers/size/schedule/deliveries';

@@ -7,15 +7,14 @@ import type { PlanEntry } from '../../input/formats/plan/entries';
 import { sizeKeys } from '../../input/formats/plan/other-sizes';
 import type { Plan } from '../../input/formats/plan/plan';
 import { absentNodes } from '../../model/description/absent-nodes';
-import { type Description, describeCluster } from '../../model/description/describe';
+import type { Description } from '../../model/description/describe';
 import { measuredFillStep, storeDisks } from '../../model/disks/account/store-disks';
 import type { OpenedCluster, Proposal } from '../../workspace/proposal/proposal';
+import { descriptionOf } from '../../workspace/proposal/proposal';
 import type { ControlEdits } from '../what-if/control-definition';
 import { withControlEdits } from '../what-if/rewrite';
 import { measurementEdits, statesMeasurements } from '../what-if/without-dumps';
 import { directiveEdit, stateEdit } from './directives';
-
-const descriptionOf = ({ cluster, plan }: OpenedCluster) => describeCluster(cluster, plan);
 
 /** Returns the copy with all that it lacks of `original`. What its files cannot take is left out. */
 export function withTakenOver(

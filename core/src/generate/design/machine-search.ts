@@ -391,12 +391,7 @@ function tooSmall(resource: keyof typeof resourceNames): Omit<Trial, 'hardware'>
  */
 const seedCache = remembered((_: Wish['plan']) => new Map<string, Description>());
 
-function keyOf({
-  cpuCores,
-  memoryBytes,
-  diskBytes,
-  diskIops,
-  diskBytesPerSecond,
-}: CatalogueHardware): string {
+function keyOf(hardware: CatalogueHardware): string {
+  const { cpuCores, memoryBytes, diskBytes, diskIops, diskBytesPerSecond } = hardware;
   return `${cpuCores} ${memoryBytes} ${diskBytes} ${diskIops} ${diskBytesPerSecond}`;
 }

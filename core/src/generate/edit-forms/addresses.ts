@@ -9,10 +9,10 @@ import { isStandIn, standInsOf } from '../../input/cluster/stand-ins';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import type { Proposal } from '../../workspace/proposal/proposal';
+import { descriptionOf } from '../../workspace/proposal/proposal';
 import { isAddress } from '../../workspace/rename/machine';
 import { addressDoubts } from '../reshape/caveats';
 import { locationOf, machinesOf, placeLevelsOf, storesOf } from '../reshape/locations';
-import { descriptionOf } from '../reshape/steps';
 import { readAddressList } from './address-list';
 import { type EditForm, type Filled, plain, stepFor } from './edit-form';
 

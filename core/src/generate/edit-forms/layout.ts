@@ -5,6 +5,7 @@ import { message, tr } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
 import { domainOf, type Node } from '../../model/description/nodes';
 import type { Proposal } from '../../workspace/proposal/proposal';
+import { descriptionOf } from '../../workspace/proposal/proposal';
 import { exampleRegions, layoutNames, type NamedLayout, namedLayouts } from '../new/named-layouts';
 import { writtenAt } from '../plan/field';
 import { zoneObjectiveEdits } from '../reshape/caveats';
@@ -12,7 +13,6 @@ import { farByTimeouts } from '../reshape/layouts/settings';
 import { siteLevelsOf, storesHaveNoSite, valueCount } from '../reshape/layouts/site-levels';
 import { machinesOf } from '../reshape/locations';
 import { dealtOut } from '../reshape/place';
-import { descriptionOf } from '../reshape/steps';
 import {
   type EditField,
   type EditForm,

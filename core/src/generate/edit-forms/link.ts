@@ -8,8 +8,8 @@ import { linkNamed } from '../../model/network/link-names';
 import { type Link, linkName } from '../../model/network/links';
 import type { Network } from '../../model/network/network';
 import type { Proposal } from '../../workspace/proposal/proposal';
+import { descriptionOf } from '../../workspace/proposal/proposal';
 import { writtenAt } from '../plan/field';
-import { descriptionOf } from '../reshape/steps';
 import { type EditField, type EditForm, type FormStep, plain, stepFor, type Typed } from './edit-form';
 import { notGiven } from './hardware-fields';
 

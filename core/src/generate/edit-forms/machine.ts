@@ -7,12 +7,12 @@ import type { Description } from '../../model/description/describe';
 import { domainOf, type Node } from '../../model/description/nodes';
 import { machineOf } from '../../model/sizing/components';
 import type { Proposal } from '../../workspace/proposal/proposal';
+import { descriptionOf } from '../../workspace/proposal/proposal';
 import { placeLevelsOf } from '../reshape/locations';
 import { nodesOfDomain } from '../reshape/machines';
 import { machinesToPlace } from '../reshape/menu/choices';
 import { withCohosted } from '../reshape/named-machines';
 import { hardwareKeys } from '../reshape/new-hardware';
-import { descriptionOf } from '../reshape/steps';
 import { addressProblem } from './addresses';
 import {
   type EditField,

@@ -6,10 +6,10 @@ import { splitPath } from '../../base/text/label-path';
 import { isWithinZone } from '../../input/cluster/level-names';
 import { domainOf } from '../../model/description/nodes';
 import type { Proposal } from '../../workspace/proposal/proposal';
+import { descriptionOf } from '../../workspace/proposal/proposal';
 import { writtenAt } from '../plan/field';
 import { columnLevelOf, locationOf, machinesOf } from '../reshape/locations';
 import { itemsOf } from '../reshape/operands';
-import { descriptionOf } from '../reshape/steps';
 import {
   type EditField,
   type EditForm,

@@ -8,10 +8,11 @@ import { volumeClassesOf } from '../../input/formats/operator/volume-kind';
 import type { Component } from '../../model/results/resource';
 import { componentNames, componentOf, instancesOf } from '../../model/sizing/components';
 import type { Proposal } from '../../workspace/proposal/proposal';
+import { descriptionOf } from '../../workspace/proposal/proposal';
 import { kubernetesSize } from '../what-if/sizes';
 import { type EditLocation, nodesIn, readPlace } from './locations';
 import { adding, chosenMachines, podZoneRefusal } from './machines';
-import { changed, descriptionOf } from './steps';
+import { changed } from './steps';
 import { alreadyOnS3 } from './tiflash-s3';
 
 const messages = {

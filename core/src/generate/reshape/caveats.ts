@@ -9,10 +9,10 @@ import { domainOf, type Node } from '../../model/description/nodes';
 import { componentNames } from '../../model/sizing/components';
 import { editNote, type Note } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
+import { descriptionOf } from '../../workspace/proposal/proposal';
 import { writtenAt } from '../plan/field';
 import { leaderPlacesOf } from './leader-rules';
 import { locationOf, machinesOf, storesOf, zoneLevelOf } from './locations';
-import { descriptionOf } from './steps';
 
 const strayAddresses = tr('Some new machines have an address from the subnet of another site.');
 

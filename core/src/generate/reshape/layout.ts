@@ -7,7 +7,7 @@ import { setReplication } from '../../edits/set-replication';
 import type { SiteLevels } from '../../input/cluster/distance-labels';
 import { keepsRepairRoom, rebuiltLevelOf } from '../../input/formats/plan/plan';
 import { repairWayOf } from '../../model/capacity/losses/repair-way';
-import { type Proposal, proposalBetween } from '../../workspace/proposal/proposal';
+import { descriptionOf, type Proposal, proposalBetween } from '../../workspace/proposal/proposal';
 import {
   copiesIn,
   isolatesSites,
@@ -27,7 +27,7 @@ import { contradictsRules, hasOwnRules, leaderPlacesOf, placingLeaders } from '.
 import { withHostLevel } from './levels';
 import { isIn, nodesIn, placeLevelsOf } from './locations';
 import { settingReplicas } from './replicas';
-import { changed, descriptionOf, type EditStep, inTurn } from './steps';
+import { changed, type EditStep, inTurn } from './steps';
 
 const messages = {
   noFarCity: tr('Only two cities have a far site. Write `layout two-cities far={far}`, or leave out far=.'),

@@ -15,11 +15,17 @@ import { leaderFileNames } from '../../model/description/placement/leader-priori
 import { pdHas } from '../../model/facts/pd-versions';
 import { resolvePath } from '../../workspace/paths';
 import { editNote } from '../../workspace/proposal/note';
-import { type OpenedCluster, type Proposal, textIn, withChanges } from '../../workspace/proposal/proposal';
+import {
+  descriptionOf,
+  type OpenedCluster,
+  type Proposal,
+  textIn,
+  withChanges,
+} from '../../workspace/proposal/proposal';
 import { leaderRuleIds, leaderRulesText, leaderScriptText } from '../new/leader-files';
 import type { LeaderPlaces, RuledCluster } from '../new/leader-placement';
 import { locationOf, nodesIn, storesOf } from './locations';
-import { changed, descriptionOf, type EditStep, inTurn } from './steps';
+import { changed, type EditStep, inTurn } from './steps';
 
 const messages = {
   ownRules: tr(

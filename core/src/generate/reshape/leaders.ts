@@ -10,6 +10,7 @@ import { endNames } from '../../model/network/link-names';
 import { isNamed } from '../../model/network/sites';
 import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
+import { descriptionOf } from '../../workspace/proposal/proposal';
 import { directiveEdit } from '../copy/directives';
 import { leaderRulesOf } from '../new/leader-files';
 import type { LeaderPlaces } from '../new/leader-placement';
@@ -21,7 +22,7 @@ import {
   ruledClusterOf,
 } from './leader-rules';
 import { finestLabelOf, isIn, locationOf, nodesIn, readPlace, storesOf } from './locations';
-import { changed, descriptionOf, type EditStep, inTurn, withNotes } from './steps';
+import { changed, type EditStep, inTurn, withNotes } from './steps';
 
 const messages = {
   noStores: tr('{place} has no TiKV, so it cannot have the leaders.'),

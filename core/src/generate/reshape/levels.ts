@@ -19,8 +19,9 @@ import type { Node } from '../../model/description/nodes';
 import { machineOf } from '../../model/sizing/components';
 import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
+import { descriptionOf } from '../../workspace/proposal/proposal';
 import { machinesOf, placeLevelsOf } from './locations';
-import { changed, descriptionOf, type EditStep, inTurn, unusualStyle, withNotes } from './steps';
+import { changed, type EditStep, inTurn, unusualStyle, withNotes } from './steps';
 
 const relabelled = tr(
   'The stores of {address} now have the same value for {levels}, so that PD knows that they share a machine.',

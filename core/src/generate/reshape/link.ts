@@ -10,9 +10,10 @@ import type { PlannedLink } from '../../input/formats/plan/network';
 import { typedEntry } from '../../input/formats/plan/typed';
 import { linkNamed } from '../../model/network/link-names';
 import type { Proposal } from '../../workspace/proposal/proposal';
+import { descriptionOf } from '../../workspace/proposal/proposal';
 import { flagEntries } from '../plan/flags';
 import { operandsOf, pairsOf } from './operands';
-import { changed, descriptionOf } from './steps';
+import { changed } from './steps';
 
 const figureKeys = ['roundTrip', 'bandwidth'] as const;
 

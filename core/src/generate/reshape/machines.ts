@@ -15,9 +15,10 @@ import type { Node } from '../../model/description/nodes';
 import type { Component } from '../../model/results/resource';
 import { componentNames, componentOf, instancesOf, machineOf } from '../../model/sizing/components';
 import type { Proposal } from '../../workspace/proposal/proposal';
+import { descriptionOf } from '../../workspace/proposal/proposal';
 import { removeNodes, withLocations } from '../what-if/nodes';
 import { type EditLocation, isIn, locationPicker, nodesIn } from './locations';
-import { changed, descriptionOf, type EditStep, unusualStyle } from './steps';
+import { changed, type EditStep, unusualStyle } from './steps';
 
 const lastNode = tr('A cluster needs at least one {name}. Add another one first.');
 

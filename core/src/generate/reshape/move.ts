@@ -6,10 +6,11 @@ import { isWithinZone } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import type { Proposal } from '../../workspace/proposal/proposal';
+import { descriptionOf } from '../../workspace/proposal/proposal';
 import { followingMove } from './leader-rules';
 import { type EditLocation, locationOf, machinesOf, nodesIn, placeLevelsOf, readPlace } from './locations';
 import { adding, copiesOf, nodesOfDomain, removing } from './machines';
-import { descriptionOf, inTurn } from './steps';
+import { inTurn } from './steps';
 
 const alreadyThere = tr('“{domain}” has no nodes outside {place}.');
 

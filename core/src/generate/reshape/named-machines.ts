@@ -5,8 +5,8 @@ import { type Result, refused } from '../../base/result';
 import type { Node } from '../../model/description/nodes';
 import { componentNames, componentOf } from '../../model/sizing/components';
 import type { Proposal } from '../../workspace/proposal/proposal';
+import { descriptionOf } from '../../workspace/proposal/proposal';
 import { nodesOfDomain, nodesOfList } from './machines';
-import { descriptionOf } from './steps';
 
 const messages = {
   noRole: tr('The cluster has no {role}.<cli> Add one first, with the edit `add {role}`.</cli>'),

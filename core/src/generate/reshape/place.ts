@@ -12,12 +12,13 @@ import { plannedKeysOf } from '../../model/description/planned-places';
 import { componentOf } from '../../model/sizing/components';
 import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
+import { descriptionOf } from '../../workspace/proposal/proposal';
 import { isValidLabelValue, refuseName } from '../plan/zones';
 import { addingLevel, labelling, withHostLevel } from './levels';
 import { type EditLocation, isIn, locationOf, machinesOf, storesOf } from './locations';
 import { nodesNamed } from './named-machines';
 import { machinesAndPlaces } from './operands';
-import { descriptionOf, inTurn, withNotes } from './steps';
+import { inTurn, withNotes } from './steps';
 
 export interface PlaceEdit {
   readonly kind: 'place';

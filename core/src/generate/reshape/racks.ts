@@ -7,9 +7,10 @@ import { levelNamed } from '../../input/cluster/level-names';
 import type { Node } from '../../model/description/nodes';
 import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
+import { descriptionOf } from '../../workspace/proposal/proposal';
 import { addingLevel, withHostLevel } from './levels';
 import { locationOf, machinesOf, placeLevelsOf } from './locations';
-import { descriptionOf, inTurn, withNotes } from './steps';
+import { inTurn, withNotes } from './steps';
 
 const messages = {
   exists: tr(

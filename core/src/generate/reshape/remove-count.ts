@@ -11,9 +11,9 @@ import type { Node } from '../../model/description/nodes';
 import type { Component } from '../../model/results/resource';
 import { componentNames, componentOf } from '../../model/sizing/components';
 import type { Proposal } from '../../workspace/proposal/proposal';
+import { descriptionOf } from '../../workspace/proposal/proposal';
 import { type EditLocation, machinesOf, nodesIn, readPlace } from './locations';
 import { podZoneRefusal, removing } from './machines';
-import { descriptionOf } from './steps';
 
 const messages = {
   none: tr('The cluster has no {name}.'),

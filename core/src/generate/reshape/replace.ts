@@ -10,12 +10,13 @@ import type { Node } from '../../model/description/nodes';
 import { componentOf } from '../../model/sizing/components';
 import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
+import { descriptionOf } from '../../workspace/proposal/proposal';
 import { type EditLocation, locationOf, machinesOf, placeLevelsOf, storesOf } from './locations';
 import { adding, removing, type WantedMachine } from './machines';
 import { nodesNamed, withCohosted } from './named-machines';
 import { equipping, hardwareKeys, type NewHardware, readHardware } from './new-hardware';
 import { countOf, domainsIn, maxMachines, pairsOf, wordsOf } from './operands';
-import { descriptionOf, inTurn, withNotes } from './steps';
+import { inTurn, withNotes } from './steps';
 
 export interface ReplaceEdit extends NewHardware {
   readonly kind: 'replace';

@@ -5,10 +5,11 @@ import type { Result } from '../../base/result';
 import { setReplication } from '../../edits/set-replication';
 import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
+import { descriptionOf } from '../../workspace/proposal/proposal';
 import { hasOwnRules } from './leader-rules';
 import { locationOf, machinesOf, storesOf, zoneLevelOf } from './locations';
 import { adding, chosenMachines } from './machines';
-import { changed, descriptionOf, type EditStep, inTurn, unusualStyle } from './steps';
+import { changed, type EditStep, inTurn, unusualStyle } from './steps';
 
 const messages = {
   setByRules: tr(

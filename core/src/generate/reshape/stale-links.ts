@@ -7,9 +7,10 @@ import { usualRoundTripMs } from '../../model/facts/round-trips';
 import { linkNamed } from '../../model/network/link-names';
 import { linkName } from '../../model/network/links';
 import type { Proposal } from '../../workspace/proposal/proposal';
+import { descriptionOf } from '../../workspace/proposal/proposal';
 import { withCaveat } from './caveats';
 import { pathOfEntry } from './link';
-import { changed, descriptionOf, type EditStep } from './steps';
+import { changed, type EditStep } from './steps';
 
 const messages = {
   removed: tr('The cluster no longer has these links, so they are removed from the plan file: {links}.'),

@@ -2,7 +2,6 @@
 
 import { type Message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
-import { type Description, describeCluster } from '../../model/description/describe';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import type { ControlEdits } from '../what-if/control-definition';
 import { withControlEdits } from '../what-if/rewrite';
@@ -35,8 +34,4 @@ export function changed(proposal: Proposal, changes: ControlEdits): Result<Propo
 
 export function withNotes(proposal: Proposal, ...notes: readonly Message[]): Proposal {
   return { ...proposal, notes: [...proposal.notes, ...notes] };
-}
-
-export function descriptionOf({ cluster, plan }: Proposal): Description {
-  return describeCluster(cluster, plan);
 }

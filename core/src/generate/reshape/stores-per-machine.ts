@@ -29,12 +29,13 @@ import { writeSizes } from '../../rules/resources/memory/write-sizes';
 import { scalarSetting } from '../../rules/settings';
 import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
+import { descriptionOf } from '../../workspace/proposal/proposal';
 import { readThreadsKey, readThreadsOf } from '../new/tiup-file';
 import { readPoolKeys } from '../what-if/limits';
 import { diskYaml } from '../what-if/planned-sizes';
 import { withHostLevel } from './levels';
 import { removing } from './machines';
-import { changed, descriptionOf, type EditStep, inTurn, unusualStyle, withNotes } from './steps';
+import { changed, type EditStep, inTurn, unusualStyle, withNotes } from './steps';
 
 const messages = {
   disks: tr('Give each new store a disk of its own, mounted at {mounts}.'),

@@ -17,12 +17,13 @@ import { scalarSetting } from '../../rules/settings';
 import { switchKey } from '../../rules/tiflash/tidb-switch';
 import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
+import { descriptionOf } from '../../workspace/proposal/proposal';
 import { cacheCapacity, s3Settings } from '../new/tiflash-s3';
 import { leaderPlacesOf } from './leader-rules';
 import { locationOf, nodesIn, storesOf } from './locations';
 import { adding, removing, times } from './machines';
 import { countOf, maxMachines, pairsOf } from './operands';
-import { changed, descriptionOf, type EditStep, inTurn, withNotes } from './steps';
+import { changed, type EditStep, inTurn, withNotes } from './steps';
 
 export interface TiflashS3Edit {
   readonly kind: 'tiflash-s3';

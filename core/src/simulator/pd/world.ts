@@ -178,10 +178,8 @@ export class World {
 
   /** Returns the capacity of a store's disk, or an assumed capacity if it is unknown. */
   capacityOf(storeIndex: number): number {
-    return (
-      this.stores[storeIndex]?.capacityBytes ||
-      Math.max(assumedDiskBytes, (this.described.stores[storeIndex]?.store.usedBytes ?? 0) / typicalFill.mid)
-    );
+    const usedBytes = this.described.stores[storeIndex]?.store.usedBytes ?? 0;
+    return this.stores[storeIndex]?.capacityBytes || Math.max(assumedDiskBytes, usedBytes / typicalFill.mid);
   }
 
   /** Returns the bytes that these moves bring to their targets. */
@@ -231,9 +229,8 @@ export class World {
 
   /** Returns the bytes of a simulated copy of the initial size on a store. */
   copyBytesAt(storeIndex: number): number {
-    return (
-      copyBytesOn(this.described.data, this.described.stores[storeIndex]?.node.role ?? 'tikv') * this.weight
-    );
+    const { data, stores } = this.described;
+    return copyBytesOn(data, stores[storeIndex]?.node.role ?? 'tikv') * this.weight;
   }
 
   /** Returns the disk space of a simulated copy of the initial size. It is 0 on a Write Node, which keeps copies in S3. */

@@ -12,6 +12,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { baseOf } from '../../input/cluster/described-in';
 import { standInsOf } from '../../input/cluster/stand-ins';
 import { withFormerSubnets } from '../../input/cluster/subnets';
+import { type Description, describeCluster } from '../../model/description/describe';
 import { type Difference, differenceOf } from '../../model/difference/difference';
 import { changedFiles, type InputFile } from '../files';
 import { filesAbout, supportingFiles } from '../files-about';
@@ -31,6 +32,11 @@ const moreNodes = tr(
 /** A cluster with its plan, and the workspace of its files. */
 export interface OpenedCluster extends PlannedCluster {
   readonly workspace: Workspace;
+}
+
+/** Returns the description of a cluster with its plan. */
+export function descriptionOf({ cluster, plan }: PlannedCluster): Description {
+  return describeCluster(cluster, plan);
 }
 
 /** How new machines get their addresses. */

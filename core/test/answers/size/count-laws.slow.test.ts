@@ -2,7 +2,7 @@
 
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { isLackOfCapacity } from '#core/answers/size/outcome';
+import { isLackOfCapacity } from '#core/answers/conditions/shortage';
 import { quickSize } from '#core/answers/size/quick-size';
 import { ordersOf } from '#core/answers/size/verdict/accepted-orders';
 import { basisOf } from '#core/answers/size/verdict/basis';

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { lacksCapacity } from '#core/answers/size/outcome';
+import { lacksCapacity } from '#core/answers/conditions/shortage';
 import { sizeSummary } from '#core/present/summaries/size';
 import { size } from '../../lazy-size/command';
 import { sizeScreen } from '../../present/summaries/size-screen';

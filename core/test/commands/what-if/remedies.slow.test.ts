@@ -2,8 +2,8 @@
 
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
+import { capacityConditions } from '#core/answers/conditions/shortage';
 import type { Order } from '#core/answers/size/order';
-import { capacityConditions } from '#core/answers/size/outcome';
 import { monthlyPrice } from '#core/answers/size/prices/bill';
 import { quickSize } from '#core/answers/size/quick-size';
 import { ordersOf } from '#core/answers/size/verdict/accepted-orders';

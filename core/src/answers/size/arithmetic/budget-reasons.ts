@@ -14,7 +14,7 @@ import type { Budget } from '../../../model/results/budget';
 import type { Reason } from '../../../model/results/remedy';
 import { resourceNames } from '../../../model/results/resource';
 import { type MemoryBudget, worstExcesses } from '../../../model/sizing/memory/machines';
-import { isShortage } from '../outcome';
+import { isShortage } from '../../conditions/shortage';
 import { inMonth } from './table';
 
 const messages = {

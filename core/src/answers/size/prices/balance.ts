@@ -13,7 +13,8 @@ import { familiesOf } from '../../../model/sizing/families';
 import { machineText } from '../order';
 import { plannedMonths } from '../schedule/period';
 import { costIn, followsHardware, inWholeUnits, serviceLines } from './bill';
-import { billedMachines, type Sized } from './machines';
+import type { Sized } from './machine-groups';
+import { billedMachines } from './machines';
 import { placesOf, zoneReader } from './purchases';
 
 const messages = {

@@ -4,9 +4,10 @@ import { groupBy } from '../../../base/collections/maps';
 import type { Description } from '../../../model/description/describe';
 import { domainOf, type Node } from '../../../model/description/nodes';
 import type { Proposal } from '../../../workspace/proposal/proposal';
+import { descriptionOf } from '../../../workspace/proposal/proposal';
 import { isIn, locationOf, machinesOf, placeLevelsOf } from '../locations';
 import { adding, copiesOf, removing, times } from '../machines';
-import { descriptionOf, type EditStep, inTurn } from '../steps';
+import { type EditStep, inTurn } from '../steps';
 import {
   type CountedRole,
   countedRoles,

@@ -10,10 +10,11 @@ import { configEntries, findPath } from '../../../input/formats/keys';
 import { raisedTimeoutPlace } from '../../../rules/pd/far-member';
 import { settingOf } from '../../../rules/settings';
 import type { Proposal } from '../../../workspace/proposal/proposal';
+import { descriptionOf } from '../../../workspace/proposal/proposal';
 import { farStoreSettings, type NamedLayout } from '../../new/named-layouts';
 import { leaderPlacesOf } from '../leader-rules';
 import { locationOf, nodesIn, storesOf, zoneLevelOf } from '../locations';
-import { changed, descriptionOf, type EditStep, inTurn } from '../steps';
+import { changed, type EditStep, inTurn } from '../steps';
 
 const messages = {
   shared: tr('TiKV gets {key}: {value}, as TiDB’s documentation advises for this layout.'),

@@ -5,11 +5,12 @@ import { type SiteLevels, siteLevelsAmong } from '../../../input/cluster/distanc
 import { levelNamed } from '../../../input/cluster/level-names';
 import type { Description } from '../../../model/description/describe';
 import { domainOf, type Node } from '../../../model/description/nodes';
+import { descriptionOf } from '../../../workspace/proposal/proposal';
 import { exampleRegions, type NamedLayout } from '../../new/named-layouts';
 import { withCaveat } from '../caveats';
 import { addingLevel, labelling } from '../levels';
 import { machinesOf, placeLevelsOf, storesOf } from '../locations';
-import { changed, descriptionOf, type EditStep, inTurn, withNotes } from '../steps';
+import { changed, type EditStep, inTurn, withNotes } from '../steps';
 
 const messages = {
   oneZone: tr(

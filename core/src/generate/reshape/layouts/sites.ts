@@ -5,10 +5,10 @@ import type { StoreLabel } from '../../../engines/placement/model/store';
 import type { SiteLevels } from '../../../input/cluster/distance-labels';
 import { domainOf, type Node } from '../../../model/description/nodes';
 import type { Proposal } from '../../../workspace/proposal/proposal';
+import { descriptionOf } from '../../../workspace/proposal/proposal';
 import { exampleRegions, type NamedLayout } from '../../new/named-layouts';
 import { leaderPlacesOf } from '../leader-rules';
 import { type EditLocation, locationOf, newDomainName, nodesIn, storesOf } from '../locations';
-import { descriptionOf } from '../steps';
 
 export interface LayoutSite {
   readonly place: EditLocation;

@@ -18,8 +18,9 @@ import { whyNoPlaceForForwarding } from '../../../input/config/forwarding-place'
 import { findAll, findPath } from '../../../input/formats/keys';
 import { editNote } from '../../../workspace/proposal/note';
 import type { Proposal } from '../../../workspace/proposal/proposal';
+import { descriptionOf } from '../../../workspace/proposal/proposal';
 import { withCaveat } from '../caveats';
-import { changed, descriptionOf, unusualStyle } from '../steps';
+import { changed, unusualStyle } from '../steps';
 
 const messages = {
   tooOld: tr('TiDB has enable-forwarding only since {since}, and this cluster runs {version}.'),

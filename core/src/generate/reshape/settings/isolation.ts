@@ -5,8 +5,9 @@ import { type Result, refused } from '../../../base/result';
 import { fittingIsolation } from '../../../edits/lower-isolation';
 import { setReplication } from '../../../edits/set-replication';
 import type { Proposal } from '../../../workspace/proposal/proposal';
+import { descriptionOf } from '../../../workspace/proposal/proposal';
 import { hasOwnRules } from '../leader-rules';
-import { changed, descriptionOf, unusualStyle } from '../steps';
+import { changed, unusualStyle } from '../steps';
 
 const messages = {
   setByRules: tr(

@@ -11,12 +11,13 @@ import { lacksNodesForLoad } from '../../../model/capacity/judge';
 import { describeCluster } from '../../../model/description/describe';
 import { editNote } from '../../../workspace/proposal/note';
 import type { Proposal } from '../../../workspace/proposal/proposal';
+import { descriptionOf } from '../../../workspace/proposal/proposal';
 import { amountEntries, listsTables, tableEntries, tiflashReplicas } from '../../plan/tiflash-data';
 import { add } from '../add';
 import { hardwareText } from '../new-hardware';
 import { pairsOf } from '../operands';
 import { set } from '../set';
-import { changed, descriptionOf, type EditStep, inTurn } from '../steps';
+import { changed, type EditStep, inTurn } from '../steps';
 
 export interface TiflashEdit {
   readonly kind: 'tiflash';

@@ -1,7 +1,7 @@
 /** Gives the large figures of `size`: today's disks, memory and CPU, or what the nodes hold if no workload is stated. */
 
+import { isShortage } from '../../../answers/conditions/shortage';
 import { printWholeQps } from '../../../answers/size/holds/holdings';
-import { isShortage } from '../../../answers/size/outcome';
 import { sum } from '../../../base/collections/sum';
 import { message, tr, trAs } from '../../../base/messages/message';
 import {

@@ -1,6 +1,6 @@
 /** Lists the problems that `size` finds beside that of its headline. */
 
-import { capacityConditions } from '../../../answers/size/outcome';
+import { capacityConditions } from '../../../answers/conditions/shortage';
 import { type Language, localized, message, tr } from '../../../base/messages/message';
 import { type Condition, type ConditionName, markOf } from '../../../model/results/outcome';
 import type { SizeResult } from '../../../model/results/size-result';

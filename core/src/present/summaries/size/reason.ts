@@ -1,5 +1,6 @@
 /** Lists the statements of `size` that give the reason for its mark. */
 
+import { lacksCapacity } from '../../../answers/conditions/shortage';
 import { namesOf } from '../../../answers/size/holds/arithmetic';
 import { printWholeQps } from '../../../answers/size/holds/holdings';
 import {
@@ -9,7 +10,6 @@ import {
   lacksRepairRoom,
   orderReasons,
 } from '../../../answers/size/order';
-import { lacksCapacity } from '../../../answers/size/outcome';
 import {
   localized,
   type Message,

@@ -1,7 +1,7 @@
 /** Builds the main table of the `size` command: the nodes that each role has and needs, and how full they are. */
 
+import { isShortage } from '../../../answers/conditions/shortage';
 import { shownCount } from '../../../answers/size/order';
-import { isShortage } from '../../../answers/size/outcome';
 import { costIn, inWholeUnits, machineLine } from '../../../answers/size/prices/bill';
 import { serviceStatus } from '../../../answers/size/verdict/out-of-service';
 import { sum } from '../../../base/collections/sum';
