@@ -33,6 +33,11 @@ const bans: readonly Ban[] = [
   },
   { what: 'any', pattern: /\bas any\b|: any\s*[;,)=\]}|>]|<any>/, where: /^(?!tools\/tidy)/ },
   {
+    what: 'Description that is called cluster (call it described)',
+    pattern: /\bcluster\??: Description\b/,
+    where: /./,
+  },
+  {
     what: 'the world outside in the core',
     pattern: /from ['"](?:node:|vscode|fs|path|os)|\bDate\.now|\bnew Date\(\)|Math\.random|\bprocess\.\w/,
     where: /^core\/src\//,
@@ -76,6 +81,19 @@ describe('tidiness', () => {
       .filter(([folder, inside]) => inside.length > 30 && dirname(folder) !== 'core/src/rules')
       .map(([folder]) => folder);
     assert.deepEqual(crowded, []);
+  });
+
+  it('gives each exported type a name of its own', () => {
+    const types = sources
+      .filter(({ path }) => /\/(?:src|webview)\//.test(path))
+      .flatMap(({ path, text }) =>
+        [...text.matchAll(/^export (?:interface|type|class|enum) (\w+)/gm)].map(([, name]) => ({
+          name,
+          path,
+        })),
+      );
+    const shared = [...groupBy(types, ({ name }) => name).values()].filter((same) => same.length > 1);
+    assert.deepEqual(shared.flat(), []);
   });
 
   it('names no file by a shape that nobody would look for', () => {

@@ -82,13 +82,13 @@ connectFocus();
 
 new LiveInputs((message) => api.postMessage(message));
 
-// The checkboxes outside forms tick off the steps of a change. Whenever one changes, report the state of all.
+// The checkboxes outside forms mark the steps of a change. Whenever one changes, report the state of all.
 const checkboxes = [
   ...document.querySelectorAll<HTMLInputElement>('input[type=checkbox]:not([data-inputs] *)'),
 ];
 for (const box of checkboxes)
   box.addEventListener('change', () =>
-    api.postMessage({ type: 'ticks', ticks: checkboxes.map(({ checked }) => checked) }),
+    api.postMessage({ type: 'checkedSteps', checked: checkboxes.map(({ checked }) => checked) }),
   );
 
 /** Returns the message for a clicked element, from its `data-` attributes. `data-ask` names a button without parameters. */

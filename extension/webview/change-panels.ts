@@ -9,10 +9,10 @@ import {
 } from 'vscode';
 import type { ChangePlan } from '../../server/src/protocol/requests';
 import type { AppliedEdit } from './acts/applied-edit';
+import { withCheckedSteps } from './checked-steps';
 import { readMessage, readState } from './messages';
 import { revealSource } from './reveal-source';
 import { showPage } from './show-page';
-import { withTicks } from './ticks';
 
 const viewType = 'regionwise.change';
 
@@ -70,9 +70,9 @@ export class ChangePanels implements WebviewPanelSerializer {
           await workspace.openTextDocument({ language: 'markdown', content: plan.markdown }),
           ViewColumn.One,
         );
-      // `ticks` is the state of the page's checkboxes.
-      if (message?.type === 'ticks') {
-        plan = withTicks(plan, message.ticks);
+      // `checked` is the state of the page's checkboxes.
+      if (message?.type === 'checkedSteps') {
+        plan = withCheckedSteps(plan, message.checked);
         await this.storage.update(key, plan);
       }
     });

@@ -95,9 +95,9 @@ export const plainButtonTypes = [
 ] as const;
 
 /** The state of all checkboxes on the page with the steps of a change, sent after a click on one. */
-export interface TicksMessage {
-  readonly type: 'ticks';
-  readonly ticks: readonly boolean[];
+export interface CheckedStepsMessage {
+  readonly type: 'checkedSteps';
+  readonly checked: readonly boolean[];
 }
 
 /** A click on the button that writes a design. */
@@ -217,7 +217,7 @@ export type PageMessage =
   | ForeseenMessage
   | DesignMessage
   | StepMessage
-  | TicksMessage
+  | CheckedStepsMessage
   | RevealMessage
   | OpenClusterMessage
   | SimulateMessage
@@ -273,8 +273,8 @@ export function readMessage(value: unknown): PageMessage | undefined {
     return { type: 'switch', key: switchKey, value: value.value };
   if (value.type === 'folds' && isStringList(value.folds))
     return { type: 'folds', folds: value.folds, lacksContent: value.lacksContent === true };
-  if (value.type === 'ticks' && Array.isArray(value.ticks))
-    return { type: 'ticks', ticks: value.ticks.map((tick) => tick === true) };
+  if (value.type === 'checkedSteps' && Array.isArray(value.checked))
+    return { type: 'checkedSteps', checked: value.checked.map((one) => one === true) };
   if ((value.type === 'design' || value.type === 'step') && isNonNegativeInteger(value.index))
     return { type: value.type, index: value.index };
   if (value.type === 'inputs' && isNonNegativeInteger(value.serial) && isRecord(value.inputs)) {

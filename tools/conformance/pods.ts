@@ -48,11 +48,7 @@ export const pods: Suite = {
         losses.filter(({ answer }) => answer === 'safe'),
         (loss) => loss.isHarmed,
       ),
-      none(
-        'inputs with a Pending Pod, and no warning or a tick',
-        pending,
-        (one) => !one.warns || one.hasTick,
-      ),
+      none('inputs with a Pending Pod, and no warning or a tick', pending, (one) => !one.warns || one.isOk),
       none(
         'steps of failures and changes that the engine does not allow',
         events.flatMap(({ steps }) => steps),
@@ -110,7 +106,7 @@ function judged({ name, files: written, pools, runs }: Recording) {
     return {
       name: `${name} (${level})`,
       answer: answer.ok ? answer.result.safety?.answer : 'unknown',
-      hasTick: answer.ok && answer.result.outcome.status === 'ok',
+      isOk: answer.ok && answer.result.outcome.status === 'ok',
       isHarmed: runs.some((run) => isHarmed(read, run, level)),
     };
   });
@@ -120,7 +116,7 @@ function judged({ name, files: written, pools, runs }: Recording) {
     losses,
     runs: runs.map((run) => ({ name, isAllowed: isAllowed(read, run) })),
     hasPending: runs.some((run) => Object.values(run).includes(null)),
-    hasTick: losses.some(({ hasTick }) => hasTick),
+    isOk: losses.some(({ isOk }) => isOk),
     warns: findings.some(
       ({ severity, message }) =>
         /warning|error/.test(severity) &&

@@ -16,7 +16,7 @@ const messages = {
   },
 };
 
-/** Takes the tick from an outcome if a patch was left out. */
+/** Takes the ✓ from an outcome if a patch was left out. */
 export function withPatchCondition(
   outcome: AnswerOutcome,
   cluster: Cluster,

@@ -1,6 +1,6 @@
 /**
  * Adds the errors in a cluster's files to the verdict of an answer, so that an answer on faulty or unreadable files
- * never gets a tick.
+ * never gets a ✓.
  */
 
 import { withIgnored } from '../answers/conditions/ignored';

@@ -1,4 +1,4 @@
-/** Records the label values that are probably slips, so that no verdict on their level gets a tick. */
+/** Records the label values that are probably slips, so that no verdict on their level gets a ✓. */
 
 import { LineIndex } from '../base/text/tree/lines';
 import type { ParsedFile } from '../base/text/tree/node';

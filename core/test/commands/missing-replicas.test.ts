@@ -86,7 +86,7 @@ describe('replicas that the counts of the stores lack', () => {
     ['five stores', { stores: even(5, 1200, 3000) }, 'unknown', 'warning', 'unknown'],
   ];
   for (const [title, row, ofLoss, ofWhy, safety] of marks)
-    it(`gives no answer a tick on ${title}`, () => {
+    it(`gives no answer a ✓ on ${title}`, () => {
       const files = filesOf(row);
       const survival = resultOf(survive(files, { require: 'store' }));
       const simulated = resultOf(simulate(files, { fail: 'store=10.0.1.1:20160', untilMs: 60_000 }));

@@ -89,12 +89,12 @@ describe('Pods on too few Nodes', () => {
       assert.deepEqual(statuses, ['failed', 'failed', 'failed']);
     });
 
-  it('give no tick to the loss of the Node that is guessed to have fewer', () => {
+  it('give no ✓ to the loss of the Node that is guessed to have fewer', () => {
     const simulated = simulate([v1({}), two], { fail: 'host=n-a2' });
     assert.equal(simulated.ok && simulated.result.outcome.status, 'unknown');
   });
 
-  it('give no tick to a zone that only the guess survives', () => {
+  it('give no ✓ to a zone that only the guess survives', () => {
     // Nothing spreads the Pods by zone, so two PD may run in zone a.
     const survived = survive([eight(['zone', 'host']), nodes({ a: 2, b: 1, c: 1 })], { require: 'zone' });
     assert.equal(survived.ok && survived.result.safety?.answer, 'unknown');

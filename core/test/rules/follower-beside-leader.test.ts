@@ -27,7 +27,7 @@ describe('a policy that pins its leader to z1', () => {
     [[2, 2, 2], 'FOLLOWERS=4', false],
     [[2, 2, 2], 'FOLLOWER_CONSTRAINTS="{+zone=z2: 1, +zone=z3: 1}"', false],
   ] as const)
-    it(`with ${followers} in zones of ${tikv} gets a tick ${isRisky ? 'only after the fix' : 'as it is'}`, () => {
+    it(`with ${followers} in zones of ${tikv} gets a ✓ ${isRisky ? 'only after the fix' : 'as it is'}`, () => {
       const sql = `CREATE PLACEMENT POLICY p LEADER_CONSTRAINTS="[+zone=z1]" ${followers} SURVIVAL_PREFERENCES="[zone, host]";
 ALTER TABLE t PLACEMENT POLICY=p;`;
       const { keepsQuorums, findings } = judged(tikv, sql);

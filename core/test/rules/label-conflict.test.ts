@@ -64,11 +64,11 @@ describe('the place that a plan gives a store', () => {
     });
   }
 
-  for (const [zone, hasTick] of [
+  for (const [zone, isOk] of [
     ['z3', true],
     ['z1', false],
   ] as const) {
-    it(`${hasTick ? 'keeps' : 'removes'} the tick of every command with ${zone} for a store in z3`, () => {
+    it(`${isOk ? 'keeps' : 'removes'} the ✓ of every command with ${zone} for a store in z3`, () => {
       const files = planned(zoned(3, 1), `10.0.3.1: { labels: { zone: ${zone} } }`);
       const fail = { ...options, fail: 'zone=z2', seed: 1 };
       const answers = [
@@ -79,7 +79,7 @@ describe('the place that a plan gives a store', () => {
       ];
       assert.deepEqual(
         answers.map((answer) => answer.ok && answer.result.outcome.status === 'ok'),
-        answers.map(() => hasTick),
+        answers.map(() => isOk),
       );
     });
   }

@@ -43,7 +43,7 @@ describe('a value that is still to be filled in', () => {
       assert.match(found[0]?.message ?? '', advice);
     });
 
-  it('takes the tick from a cluster whose TiKV cannot start', () => {
+  it('takes the ✓ from a cluster whose TiKV cannot start', () => {
     const text = zoned(3, 1).replace('  pd:', '  tikv:\n    raftstore.capacity: <see the formula>\n$&');
     const answer = survive([{ path: 'topology.yaml', text }]);
     assert.equal(answer.ok && answer.result.outcome.decidedBy, 'files');

@@ -25,7 +25,7 @@ function answerFor(files: readonly InputFile[], ...texts: string[]) {
     require: 'machine',
   });
   assert.doesNotMatch(JSON.stringify(answer), new RegExp(password));
-  if (!answer.ok) return { marks: 'refused', isSafe: false, hasTick: false, text: answer.problem };
+  if (!answer.ok) return { marks: 'refused', isSafe: false, isOk: false, text: answer.problem };
   const { outcome, safety, levels, warnings = [] } = answer.result;
   const harms = levels.map(
     ({ level, failures }) => `${level} ${Math.max(...failures.map((one) => one.unavailable))}`,
@@ -33,7 +33,7 @@ function answerFor(files: readonly InputFile[], ...texts: string[]) {
   return {
     marks: [outcome.status, safety?.answer, ...harms].join(),
     isSafe: safety?.answer === 'safe',
-    hasTick: outcome.status === 'ok',
+    isOk: outcome.status === 'ok',
     text: warnings.join(),
   };
 }
@@ -80,11 +80,11 @@ describe('the forms of kubectl, over the recorded placements', () => {
           );
       });
 
-      it('gains no tick if the list is cut off or emptied', () => {
+      it('gains no ✓ if the list is cut off or emptied', () => {
         for (const share of [0, 0.02, 0.3, 0.6, 0.9]) {
           const cut = answerFor(files, text.slice(0, text.length * share), other);
           assert.ok(whole().isSafe || !cut.isSafe, `${share} of it is safe`);
-          assert.ok(whole().hasTick || !cut.hasTick, `${share} of it has a tick`);
+          assert.ok(whole().isOk || !cut.isOk, `${share} of it has a tick`);
         }
       });
     });

@@ -228,7 +228,7 @@ describe('the labels that stores take from listed Nodes', () => {
     { labels: onOneNode },
     { labels: onlyOld, spread: oldZoneKey, isV2: true },
   ])
-    it(`the fix gives a tick (${setup.labels.name})`, () => {
+    it(`the fix gives a ✓ (${setup.labels.name})`, () => {
       const files = filesOf(setup);
       const fixed = fixedBy(files);
       assert.equal(answerOf(fixed, 'zone'), 'safe');
@@ -338,7 +338,7 @@ describe('the zones of listed Nodes', () => {
     ['without zones', { labels: () => ({ [zoneKey]: undefined }) }],
     ['in one zone, with others outside the pool', { nodes: 'a1 a2 a3 a4 a5 a6 x1' }],
   ] as const)
-    it(`Nodes ${name} keep the tick`, () => {
+    it(`Nodes ${name} keep the ✓`, () => {
       const answer = survive(filesOf({ levels: 'host', spread: false, ...setup }));
       assert.equal(answer.ok && answer.result.outcome.status, 'ok');
     });

@@ -18,7 +18,7 @@ export interface ChartSeries {
 }
 
 /** A labelled position on the x axis, as a fraction of the width. */
-export interface Tick {
+export interface AxisTick {
   readonly x: number;
   readonly label: string;
   /** The name of the event at this tick. */
@@ -37,7 +37,7 @@ export interface Chart {
   readonly label: string;
   readonly series: readonly ChartSeries[];
   /** The ticks, most important first. If two labels would overlap, the later tick is omitted. */
-  readonly ticks: readonly Tick[];
+  readonly ticks: readonly AxisTick[];
   /** The highest value to show. The axis ends at the next round number. */
   readonly yMax: number;
   /** Formats a value of the y axis. */
@@ -102,7 +102,7 @@ export function lineChart(chart: Chart): Markup {
 }
 
 /** Returns the labels of the x axis, as one non-overlapping set for each width in `axisWidthsPx`. */
-export function xAxisLabels(ticks: readonly Tick[], heightPx = defaultPlotHeightPx): Markup[] {
+export function xAxisLabels(ticks: readonly AxisTick[], heightPx = defaultPlotHeightPx): Markup[] {
   return axisWidthsPx.map((widthPx, widthIndex) => {
     const occupiedRanges: (readonly [number, number])[] = [];
     const usedLabels = new Set<string>();

@@ -5,7 +5,7 @@
 
 import { formatIn, type Language, printShare, render, tr } from '#core/base';
 import type { SimulateResult } from '#core/model';
-import { type Tick, xAxisLabels } from './chart';
+import { type AxisTick, xAxisLabels } from './chart';
 import { html, type Markup } from './markup';
 import { axisPositionOf } from './time-axis';
 
@@ -71,7 +71,7 @@ export function heatRows(
 export function heatMap(
   result: SimulateResult,
   stops: readonly number[],
-  ticks: readonly Tick[],
+  ticks: readonly AxisTick[],
   language: Language,
 ): Markup {
   const format = formatIn(language);

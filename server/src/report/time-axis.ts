@@ -12,7 +12,7 @@ import {
   type SimulatedEvent,
   type SimulateResult,
 } from '#core/model';
-import type { ChartPoint, Tick } from './chart';
+import type { AxisTick, ChartPoint } from './chart';
 import { allCurves, hasVisibleChange, type ShareCurve } from './curves';
 
 const messages = {
@@ -162,7 +162,7 @@ function initiatingEvents({ events }: SimulateResult): SimulatedEvent[] {
 }
 
 /** Returns the axis ticks for the steps and for a lack of disk space, the most important first. */
-export function eventTicks(result: SimulateResult, stops: readonly number[], language: Language): Tick[] {
+export function eventTicks(result: SimulateResult, stops: readonly number[], language: Language): AxisTick[] {
   const format = formatIn(language);
   const { events, steps, stores } = result;
   const milestoneAt = (tMs: number | null | undefined, name: Template) =>

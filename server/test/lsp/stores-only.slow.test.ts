@@ -54,7 +54,7 @@ describe('language server: a file without PD', () => {
     });
   }
 
-  it('has its labels checked, and gets no tick', async () => {
+  it('has its labels checked, and gets no ✓', async () => {
     const uri = client.open(stores);
     assert.deepEqual(await codes(uri), ['tiup/no-pd', 'labels/value-slip']);
     assert.match((await simulate(uri)).summary ?? '', /^[?▲]/);

@@ -1,6 +1,6 @@
 import type { LSPClient } from '@codemirror/lsp-client';
+import { withCheckedSteps } from '../../../extension/webview/checked-steps';
 import type { PageMessage } from '../../../extension/webview/messages';
-import { withTicks } from '../../../extension/webview/ticks';
 import { type ChangeAnswer, type ChangePlan, changeRequest } from '../../../server/src/protocol/requests';
 import type { RolloutParams } from '../../../server/src/protocol/what-if';
 import { byId } from './document';
@@ -49,7 +49,7 @@ export class ChangeDialog {
   private hear(message: PageMessage): void {
     const { plan } = this;
     if (plan === undefined) return;
-    if (message.type === 'ticks') this.plan = withTicks(plan, message.ticks);
+    if (message.type === 'checkedSteps') this.plan = withCheckedSteps(plan, message.checked);
     if (message.type === 'markdown') download('change-plan.md', plan.markdown);
     const uri = message.type === 'reveal' && plan.files?.[message.path ?? ''];
     if (!uri) return;

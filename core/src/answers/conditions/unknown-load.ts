@@ -1,4 +1,4 @@
-/** Keeps a tick of `size` from covering a role whose load is unknown. */
+/** Keeps a ✓ of `size` from covering a role whose load is unknown. */
 
 import type { SizedRole } from '../../base/facts/hardware';
 import { type Message, message, tr } from '../../base/messages/message';
@@ -30,8 +30,8 @@ const messages = {
 };
 
 /**
- * Turns a tick into a question mark if the load of TiDB or TiKV is unknown, or if nothing at all sizes the TiFlash nodes
- * that run queries. A tick that stays names the roles whose CPU it leaves out. Any other verdict is kept, because a
+ * Turns a ✓ into a question mark if the load of TiDB or TiKV is unknown, or if nothing at all sizes the TiFlash nodes
+ * that run queries. A ✓ that stays names the roles whose CPU it leaves out. Any other verdict is kept, because a
  * question mark would hide its advice.
  */
 export function withUnknownLoad(

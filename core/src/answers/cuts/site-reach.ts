@@ -61,7 +61,7 @@ function worstSeat({ leading, origins, failingAt }: Reach): PdSeat | undefined {
 
 /**
  * Returns each site with a TiDB that runs, and the place of PD's leader if that matters. `offline` is the share of the
- * Regions without a majority. With `isGuessed`, no site gets a tick or a cross.
+ * Regions without a majority. With `isGuessed`, no site gets a ✓ or a cross.
  */
 export function siteReachesOf(
   reach: Reach,

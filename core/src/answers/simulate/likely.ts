@@ -15,7 +15,7 @@ import { trouble, withCheck } from '../../model/results/verdict';
 import { nodesIn, type Script, type ScriptStep } from '../../simulator/simulation/script/script';
 import { ifBySubnet } from '../conditions/likely';
 import { isOneLoss } from './after-simulation';
-import { withoutTicks } from './network/cut';
+import { withoutOkMarks } from './network/cut';
 
 const guessNotice = tr('This simulation infers the zones from the subnets.');
 
@@ -67,7 +67,7 @@ export function withKnownMarks(likely: Simulation, known: Simulation, script: Sc
   return {
     ...likely,
     [unpublished]: [guessRemark, ...(likely[unpublished] ?? [])],
-    ...(likely.cut && { cut: { ...likely.cut, sites: withoutTicks(likely.cut.sites) } }),
+    ...(likely.cut && { cut: { ...likely.cut, sites: withoutOkMarks(likely.cut.sites) } }),
     ...(script.withLikely && {
       likely: {
         outcome: likely.likely?.outcome ?? likely.outcome,

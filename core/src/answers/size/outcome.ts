@@ -114,7 +114,7 @@ function databaseOutcome(
   horizon: number,
 ): Unrendered<AnswerOutcome> {
   if (!listsOnlyStores(described.demand.subject)) return outcomeOf(described, checks, needs, horizon);
-  // What is unknown about PD must not hide the verdict on the stores. It only keeps that verdict from being a tick.
+  // What is unknown about PD must not hide the verdict on the stores. It only keeps that verdict from being a ✓.
   const ofStores = checks.filter(
     ({ what, trouble }) =>
       what !== 'pd' && !(what.startsWith('objectives.') && trouble?.status === 'unknown'),
@@ -176,7 +176,7 @@ function outcomeOf(
   return { ...outcome, ...headlineOf('unknown', ...[headline, short].map(ifSo)) };
 }
 
-/** Rewords a tick that holds in fewer than half of the futures. These are slow to judge, and change no mark. */
+/** Rewords a ✓ that holds in fewer than half of the futures. These are slow to judge, and change no mark. */
 export function withUnlikelyEstimate(
   outcome: Unrendered<AnswerOutcome>,
   described: Description,

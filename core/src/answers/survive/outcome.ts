@@ -112,8 +112,8 @@ export function* surviveOutcome(
   });
   const requiredLevelChecks = objectiveChecks(described, allLevels, wanted, safety);
   const allChecks = [...checks, ...requiredLevelChecks];
-  const isTick = safety === undefined && allChecks.every((check) => check.trouble === undefined);
-  const largest = isTick ? yield* findingLargestLevel(models, levels, 'nothing') : undefined;
+  const isOk = safety === undefined && allChecks.every((check) => check.trouble === undefined);
+  const largest = isOk ? yield* findingLargestLevel(models, levels, 'nothing') : undefined;
   const level = safety ? levelWord(safety.level) : lossName(described, largest ?? coarsest.level);
   return verdictOf(allChecks, [message(messages.survives, { level })]);
 }

@@ -1,4 +1,4 @@
-/** Names the risk that keeps the change plan of an option from getting a tick. */
+/** Names the risk that keeps the change plan of an option from getting a ✓. */
 
 import { formatIn, type Language, tr } from '../../base/messages/message';
 import type { ChangeResult } from '../../model/results/proposal/change-result';

@@ -70,7 +70,7 @@ export interface News {
   readonly bonus?: NewsPhrase | undefined;
   /** The first of the option's drawbacks. */
   readonly drawback?: NewsPhrase | undefined;
-  /** What turns a tick into a warning. The option's own verdict does not check it. */
+  /** What turns a ✓ into a warning. The option's own verdict does not check it. */
   readonly risk?: NewsPhrase | undefined;
   /** How the option gets to its main difference, such as `has 9 TiKV instead of 6`. */
   readonly means?: Message | undefined;

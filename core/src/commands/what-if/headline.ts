@@ -36,7 +36,7 @@ export interface CapacityHeadline extends Headline {
 }
 
 /**
- * Returns the headline for the unchanged files, which is the verdict of the `size` command. For a tick, it says instead
+ * Returns the headline for the unchanged files, which is the verdict of the `size` command. For a ✓, it says instead
  * how long the nodes last, if that is known.
  */
 export function filesHeadline(

@@ -210,7 +210,7 @@ function s3Figures(context: LensContext, nodes: readonly Instance[]): LensFigure
 }
 
 /**
- * Adds a mark to each figure whose status is not `ok`. If there is no such figure, the first `ok` figure gets a tick.
+ * Adds a mark to each figure whose status is not `ok`. If there is no such figure, the first `ok` figure gets a ✓.
  */
 function withMarks(figures: readonly LensFigure[]): LensFigure[] {
   const notOk = figures.filter(({ status }) => status !== undefined && status !== 'ok');

@@ -253,7 +253,7 @@ function scenarioRows({ scenarios, language }: TreeOptions): PartRow[] {
   return [{ ...row, detail: details.join(' · '), ...(met === count && { status: 'ok' }) }];
 }
 
-/** Returns the row of a scenario. A tick means that its expectations are met, even if the headline names an outage. */
+/** Returns the row of a scenario. A ✓ means that its expectations are met, even if the headline names an outage. */
 function scenarioRow(scenario: TreeScenario, language: Language): PartRow {
   const { path, detail, passes, hasExpectations, verdict } = scenario;
   const expectationsText = passes

@@ -27,9 +27,9 @@ export interface Headline {
   readonly headline: Words;
   /** The headline in a few words, for a lens. Absent if the headline has no shorter form. */
   readonly short?: Words;
-  /** The condition that gives the mark and the headline. Absent for a tick. */
+  /** The condition that gives the mark and the headline. Absent for a ✓. */
   readonly decidedBy?: ConditionName;
-  /** True for a tick of `size` that holds by the middle estimates, but in fewer than half of the futures. */
+  /** True for a ✓ of `size` that holds by the middle estimates, but in fewer than half of the futures. */
   readonly isUnlikely?: true;
   /** True if `size` has found that no number of nodes is enough. */
   readonly hasNoCount?: true;
@@ -37,7 +37,7 @@ export interface Headline {
   readonly guess?: GuessNote;
 }
 
-/** One thing that must hold for a tick. */
+/** One thing that must hold for a ✓. */
 export interface Condition {
   /** An id that is the same in every language, such as `quorums`, `pd` or `objectives.rto`. */
   readonly what: ConditionName;

@@ -174,7 +174,7 @@ export function repairCell(failure: FailureResult, language: Language, isOfPods 
     : unmarked(format(messages.notNeeded));
 }
 
-/** Takes the tick from a cell of `serviceCell` if the files leave something open, which may turn any row round. */
+/** Takes the ✓ from a cell of `serviceCell` if the files leave something open, which may turn any row round. */
 export function withFileDoubt(cell: Value, answer: Warned, language: Language): Value {
   return cell.status === 'ok' && hasUnreadFile(answer)
     ? markedValue('unknown', formatIn(language)(messages.upSoFar))

@@ -73,7 +73,7 @@ export function surviveSummary(
     rows.length > 0 && messages.everyFailure,
     classes && messages.policies,
   ];
-  // After a tick, the only step just shows more, and is no task.
+  // After a ✓, the only step just shows more, and is no task.
   const needsNothing =
     result.outcome.status === 'ok' &&
     statements.every(({ part, id }) => part !== 'todo' || ['simulate', 'cut-link'].includes(id));

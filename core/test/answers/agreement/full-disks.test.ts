@@ -61,13 +61,13 @@ describe('disks of which only the fill or only the size is known', () => {
       );
     });
 
-  it('get no tick from why if the plan keeps no room, because nothing has judged the repair', () => {
+  it('get no ✓ from why if the plan keeps no room, because nothing has judged the repair', () => {
     const plan = `${filled(70)}\nworkload: { data: 3 TB }\nobjectives: { repair: replace }`;
     const answer = why(filesOf(plan), { fail: 'host=z1h2' });
     assert.equal(answer.ok && answer.result.outcome.status, 'unknown');
   });
 
-  it('get no tick for the repair of a whole zone in the other two, at 54 %', () => {
+  it('get no ✓ for the repair of a whole zone in the other two, at 54 %', () => {
     const answer = survive(filesOf(filled(54), 'host'), { require: 'zone' });
     assert.ok(answer.ok);
     const [zone] = answer.result.levels.find(({ level }) => level === 'zone')?.failures ?? [];

@@ -4,7 +4,7 @@ import type { AnswerOutcome } from '#core/model/results/outcome';
 import { size } from '../../lazy-size/library';
 import { kubernetesFiles, type Layout, tiupFiles } from './layouts';
 
-/** The warnings and errors of `check`, and the conditions that do not hold in `size` and after a loss. Empty for a tick. */
+/** The warnings and errors of `check`, and the conditions that do not hold in `size` and after a loss. Empty for a ✓. */
 interface Marks {
   readonly check: string;
   readonly size: string;

@@ -20,7 +20,7 @@ describe('the output of show-config, which names no version', () => {
     assert.match(planned.result.risks.join(), /assumed to run v8\.5\.1/);
   });
 
-  it('gets a tick once the version is given', () => {
+  it('gets a ✓ once the version is given', () => {
     const planned = answer(printed(unversioned), 'v8.5.1');
     assert.equal(planned.ok && planned.result.outcome.status, 'ok');
   });

@@ -45,8 +45,8 @@ describe('a setting that the sizing knows', () => {
     ],
     ['systemd io_write_bandwidth_max: /dev/sda 1M', 'systemd io_write_bandwidth_max: /dev/sda 500M'],
   ] as const) {
-    it(`gets no tick for ${harmful}`, () => assert.notEqual(withSetting(harmful, loaded).status, 'ok'));
-    it(`keeps its tick for ${harmless}`, () => {
+    it(`gets no ✓ for ${harmful}`, () => assert.notEqual(withSetting(harmful, loaded).status, 'ok'));
+    it(`keeps its ✓ for ${harmless}`, () => {
       const { status, says } = withSetting(harmless, loaded);
       assert.equal(status, 'ok', says);
     });
@@ -68,7 +68,7 @@ describe('a change without a known load', () => {
     'pd schedule.max-store-down-time: 5s',
     'systemd io_read_bandwidth_max: /dev/sda 1M',
   ])
-    it(`gets no tick for ${line}`, () => assert.notEqual(withSetting(line).status, 'ok'));
+    it(`gets no ✓ for ${line}`, () => assert.notEqual(withSetting(line).status, 'ok'));
 
   for (const line of [
     'tidb log.level: warn',
@@ -104,7 +104,7 @@ describe('a change without a known load', () => {
     'pd schedule.max-pending-peer-count: 128',
     'pd schedule.hot-region-schedule-limit: 8',
   ])
-    it(`keeps its tick for ${line}`, () => {
+    it(`keeps its ✓ for ${line}`, () => {
       const { status, says } = withSetting(line, hardware);
       assert.equal(status, 'ok', says);
     });
@@ -153,7 +153,7 @@ ${['pd', 'tikv', 'tidb'].map((one) => `  ${one}: { replicas: 3, config: {}, requ
     ['tidb', '', 'limits: { ephemeral-storage: 10Mi }', /ephemeral-storage/],
     ['tidb', 'limits: { ephemeral-storage: 10Gi }', 'limits: { ephemeral-storage: 20Gi }', undefined],
   ] as const)
-    it(`${says ? 'names a risk' : 'keeps its tick'} if ${role} goes from “${before}” to “${after}”`, () => {
+    it(`${says ? 'names a risk' : 'keeps its ✓'} if ${role} goes from “${before}” to “${after}”`, () => {
       const found = statusOf('tidb-cluster', manifest(role, before), manifest(role, after));
       assert.match(found.says, says ?? /^\[\[\],\[\]\]$/);
     });

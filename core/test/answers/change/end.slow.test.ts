@@ -271,7 +271,7 @@ function measuredAnew(today: Realistic, changed: State): InputFile[] {
   return filesIn({ ...end, cpu, fill: (today.fill * perStore * copies(end)) / copies(today) });
 }
 
-describe('a tick for a change', () => {
+describe('a ✓ for a change', () => {
   it('means that the change makes no condition of size or survive worse', () => {
     let ticks = 0;
     const conditionsOf = (files: readonly InputFile[]) =>

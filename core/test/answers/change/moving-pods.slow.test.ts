@@ -123,7 +123,7 @@ describe('Pods with a new scheduling', () => {
     });
 
   for (const pod of [inPool('b'), spread])
-    it(`get no tick for ${Object.keys(pod)} if the kind of volume is unknown`, () => {
+    it(`get no ✓ for ${Object.keys(pod)} if the kind of volume is unknown`, () => {
       const { outcome, risks } = plan(tidbCluster({}), tidbCluster({ pod }));
       assert.equal(outcome.status, 'unknown');
       assert.match(`${risks}`, /The kind of .*volume.* is unknown.*kubectl get storageclass/);

@@ -44,7 +44,7 @@ function outcomeOf(command: keyof typeof commands, files: readonly InputFile[]):
 
 describe('a verdict with a hidden fact', () => {
   for (const command of Object.keys(commands) as (keyof typeof commands)[]) {
-    it(`never turns a bad verdict of ${command} into a tick that does not name what was hidden`, () => {
+    it(`never turns a bad verdict of ${command} into a ✓ that does not name what was hidden`, () => {
       let turned = 0;
       fc.assert(
         fc.property(shapes, (shape) => {

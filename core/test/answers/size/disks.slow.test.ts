@@ -73,7 +73,7 @@ describe('the headline of size on disks', () => {
     });
 
   for (const data of ['500 GB', '2 TB', '7 TB'])
-    it(`names the smallest disk that gives a tick for ${data}`, () => {
+    it(`names the smallest disk that gives a ✓ for ${data}`, () => {
       const workload = `data: ${data}, growth: 0, qps: 0`;
       const [, amount, unit] = /at least ([\d.]+) (\w+)/.exec(sized(workload).outcome.headline) ?? [];
       const isEnough = (factor: number) =>

@@ -40,7 +40,7 @@ const machines =
 const used = (share: number, more = '') => `observed: { storeUsed: ${share * 1000} GB${more} }\n${machines}`;
 
 describe('the verdict of size for Pods that are spread over zones without names', () => {
-  it('gives the likely answer, and no tick', () => {
+  it('gives the likely answer, and no ✓', () => {
     const manifest = `apiVersion: pingcap.com/v1alpha1
 kind: TidbCluster
 metadata: { name: db }

@@ -33,7 +33,7 @@ describe('a cluster that lists no TiDB', () => {
     });
   }
 
-  it('whose import saw none gets no order for it, and no tick', () => {
+  it('whose import saw none gets no order for it, and no ✓', () => {
     const plan =
       'workload: { data: 100 GB, qps: 1000 }\nhardware: { default: { cpu: 16, memory: 64 GiB, disk: 1 TB } }';
     const answer = size(

@@ -99,7 +99,7 @@ describe('a sample of Regions', () => {
   });
 
   const nearlyFull = [
-    // layout, GB on a mean store, lost stores, the formulas alone give a tick
+    // layout, GB on a mean store, lost stores, the formulas alone give a ✓
     ['a3 a4 a4 | a8 a8 | a4 a3', 1650, [0, 1, 2], true],
     // Two zones are left with 8 TB each. PD has no choice of zone, so the formulas are exact.
     ['a2 a4 a4 a4 | a4 a4 | a3 a1 a4 a4', 1200, [9], false],

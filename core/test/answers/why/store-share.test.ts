@@ -36,7 +36,7 @@ describe('the share of a store', () => {
       assert.match(says, cause);
     });
 
-  it('gives no tick for a store or a Region of a cluster that was not seen', () => {
+  it('gives no ✓ for a store or a Region of a cluster that was not seen', () => {
     const region = '10.0.1.1:20160,10.0.1.2:20160,10.0.1.3:20160';
     for (const { outcome } of [asked(zones(1, 2, 3)), asked(zones(1, 2, 3), '', region)])
       assert.match(`${outcome.status} ${outcome.headline}`, /^unknown .* not seen/);

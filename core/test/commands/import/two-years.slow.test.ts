@@ -71,7 +71,7 @@ spec:
 describe('two years of quarterly reviews', () => {
   for (const { name, first, diskGb, loadGb, hardware, series, topology } of clusters)
     for (const retention of [15, 30])
-      it(`give ${name} no tick near its limit, with ${retention} days of retention`, () => {
+      it(`give ${name} no ✓ near its limit, with ${retention} days of retention`, () => {
         // PD fills a disk to 80 %. More than three stores must also hold the replicas of a lost one.
         const limitGb = (count: number) => (0.8 * diskGb - otherGb) * Math.max(3, count - 1);
         // A load comes on the 10th of each month, which an export of 15 days never shows. The days between add a tenth of it.
@@ -139,7 +139,7 @@ describe('two years of quarterly reviews', () => {
             orders.push({ count: wanted, serves: addDays(today, Math.max(daysLeft, leadDays)) });
           }
         }
-        // A cluster that never got a tick would prove nothing.
+        // A cluster that never got a ✓ would prove nothing.
         assert.ok(nearReviews > 0 && orders.length > 0 && ticks > 0, `${nearReviews} near, ${ticks} ticks`);
         // Before the nodes serve, the disks pass their limit by at most one load.
         for (let day = start; day < '2029-01-01'; day = addDays(day, 1))

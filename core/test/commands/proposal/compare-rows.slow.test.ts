@@ -63,7 +63,7 @@ describe('compare, if the number of stores changes', () => {
     assert.equal(cells('Two machines fail'), undefined);
   });
 
-  it('gives no tick to the loss of a repair, and does not blame the stores for PD', () => {
+  it('gives no ✓ to the loss of a repair, and does not blame the stores for PD', () => {
     const { status, headline, cells, allCells } = screenOf(six, three);
     assert.equal(status, 'warning');
     assert.match(headline, /no longer repairs a lost store/);

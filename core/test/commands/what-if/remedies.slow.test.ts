@@ -185,7 +185,7 @@ function assertAdviceWorks(files: readonly InputFile[]): void {
   }
 }
 
-describe('following the advice of size gives a tick', () => {
+describe('following the advice of size gives a ✓', () => {
   it('with measured loads', () => {
     // The three disks are just above PD's limit of 80 %.
     const nearLimit = filesOf({ ...usual, zones: [1, 1, 1], fill: 0.81 }).map(({ path, text }) => ({

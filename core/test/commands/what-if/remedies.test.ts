@@ -130,7 +130,7 @@ describe('the answer of size', () => {
     );
   });
 
-  it('has no tick without the queries, but still has remedies', () => {
+  it('has no ✓ without the queries, but still has remedies', () => {
     assert.deepEqual(
       ['', 'qps: 1k'].map((qps) => sized(`data: 100 GB, ${qps}`).outcome.status),
       ['unknown', 'ok'],

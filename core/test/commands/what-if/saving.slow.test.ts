@@ -48,7 +48,7 @@ describe('the saving', () => {
     ],
   ];
   for (const [title, files, edits] of rows)
-    it(`is ${edits.join(' and ') || 'null'} for ${title}, and leaves a tick and nothing more to save`, () => {
+    it(`is ${edits.join(' and ') || 'null'} for ${title}, and leaves a ✓ and nothing more to save`, () => {
       assert.deepEqual(sized(files).saving?.edits ?? [], edits);
       const after = sized(edited(files, ...edits));
       assert.deepEqual([after.outcome.status, after.saving], ['ok', null]);

@@ -126,7 +126,7 @@ describe('the recommended design', () => {
     });
   }
 
-  it('has no tick on weak machines, and names better ones', () => {
+  it('has no ✓ on weak machines, and names better ones', () => {
     const plan = `workload: { data: 300 GB, qps: 1k }\n${withoutStores}${toy}`;
     const { outcome, notes, instead } = designed(plan, { onlyCheapest: false }).result;
     assert.deepEqual(
@@ -137,7 +137,7 @@ describe('the recommended design', () => {
     assert.match(instead.join(), /^With `catalogue: generic`/);
   });
 
-  it('stays within the budget, has no tick below 80 %, and names the budget that would be enough', () => {
+  it('stays within the budget, has no ✓ below 80 %, and names the budget that would be enough', () => {
     const enough = searched(unsure + catalogue, true).best.design.costPerMonth;
     const traded = searched(`${unsure}objectives: { budget: ${enough} USD/month }\n${catalogue}`).best;
     assert.ok(holdingShareOf(traded.described, 12, 'assumed') >= 0.8);

@@ -19,9 +19,9 @@ function pathsOf(schema: OpenApiSchema | undefined, depth: number): string[] {
 
 const groupKinds = ['PD', 'TiKV', 'TiDB', 'TiFlash', 'TiCDC', 'TiProxy'].map((name) => `${name}Group`);
 
-/** Returns the keys whose change gets a tick, each after the name of its owner. */
+/** Returns the keys whose change gets a ✓, each after the name of its owner. */
 function keysWithTick(): string[] {
-  const hasTick = (found: { readonly how: string } | undefined) =>
+  const isOk = (found: { readonly how: string } | undefined) =>
     found?.how === 'online' || found?.how === 'restart';
   const operatorPaths = [
     ...pathsOf(schemaOf('pingcap.com/v1alpha1', 'TidbCluster'), 4),
@@ -33,16 +33,16 @@ function keysWithTick(): string[] {
   const keys = [
     ...configComponents.flatMap((owner) =>
       [...configKeys(owner).values()].flatMap(({ key, component }) =>
-        component === owner && hasTick(settingClass(owner, key)) ? { owner, key } : [],
+        component === owner && isOk(settingClass(owner, key)) ? { owner, key } : [],
       ),
     ),
     ...[global, monitored, ...serverSections].flatMap(({ name, fields }) =>
       fields.flatMap((field) =>
-        hasTick(fieldClass(name, field)) ? ({ owner: 'tiup', key: field.name } as const) : [],
+        isOk(fieldClass(name, field)) ? ({ owner: 'tiup', key: field.name } as const) : [],
       ),
     ),
     ...operatorPaths.flatMap((key) =>
-      hasTick(operatorClass(key)) ? ({ owner: 'operator', key } as const) : [],
+      isOk(operatorClass(key)) ? ({ owner: 'operator', key } as const) : [],
     ),
   ];
   return [
@@ -50,7 +50,7 @@ function keysWithTick(): string[] {
   ].sort();
 }
 
-describe('the keys whose change gets a tick', () => {
+describe('the keys whose change gets a ✓', () => {
   it('have all been read', () => {
     const path = 'core/test/input/schemas/harmless-keys.txt';
     const read = new Set(readFileSync(path, 'utf8').split(/\r?\n/));

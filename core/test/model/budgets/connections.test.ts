@@ -51,7 +51,7 @@ describe('the memory of working connections', () => {
       assert.equal(remedies[0]?.changes[0]?.key, status === 'ok' ? undefined : 'workload.connections');
     });
 
-  it('keeps the tick of the documented machines with 500 connections each', () => {
+  it('keeps the ✓ of the documented machines with 500 connections each', () => {
     assert.equal(sized('costPerQuery: typical, connections: 1000', '', '48 GiB').outcome.status, 'ok');
   });
 

@@ -48,7 +48,7 @@ export async function readWithState(
   const files = [...input.files, ...dumps.map(withoutPasswords).map(inMemory)];
   const [storesFailure] = dumps.some(({ kind }) => kind === 'stores') ? [] : warnings;
   if (storesFailure === undefined) return { files, warnings };
-  // Without PD's stores, only the files can name the nodes, and the answer must get no tick.
+  // Without PD's stores, only the files can name the nodes, and the answer must get no ✓.
   if (input.files.length === 0) return refuse(storesFailure);
   return { files: [...files, inMemory({ kind: 'stores', text: '[]' })], warnings };
 }

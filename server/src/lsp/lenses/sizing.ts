@@ -60,7 +60,7 @@ export function sizingLensRows(_: Session, { uri }: OpenDocument, reading: Docum
   return (rowsByReading.get(reading) ?? []).flatMap(({ key, place, figures, note, ...row }) => {
     const cluster = analysis.clusters[row.cluster];
     if (cluster === undefined) return [];
-    // While the plan or a dump cannot be read, or a value is ignored, the rows stay in place but show `?` instead of ticks.
+    // While the plan or a dump cannot be read, or a value is ignored, the rows stay in place but show `?` instead of ✓.
     const { deciding } = bearingValues(ignoredValues(cluster, analysis), ['nodes']);
     const mark =
       statusMarks[unreadFiles(cluster, analysis).length + deciding.length === 0 ? 'ok' : 'unknown'];

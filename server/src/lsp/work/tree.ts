@@ -40,7 +40,7 @@ export function* tree(analysis: Analysis, params: TreeJobParams): Generator<unkn
   // Without this row, a cluster with guessed zones would look worse than one without any labels.
   const known =
     status === 'unknown' && isAboutSurvival
-      ? yield* machineTick(cluster, analysis, params.language)
+      ? yield* machineIfSurvived(cluster, analysis, params.language)
       : undefined;
   const verdictRows = [
     ...(other ? [verdictRow(other, other.tab)] : []),
@@ -59,8 +59,8 @@ export function* tree(analysis: Analysis, params: TreeJobParams): Generator<unkn
 
 const machineCache = new LruCache<AnswerOutcome>(keptClusters);
 
-/** Returns the verdict on the loss of a machine if it is a tick. */
-function* machineTick(
+/** Returns the verdict on the loss of a machine if it is a ✓. */
+function* machineIfSurvived(
   cluster: Cluster,
   analysis: Analysis,
   language: Language,

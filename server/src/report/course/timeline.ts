@@ -20,7 +20,7 @@ import {
   type SimulateResult,
 } from '#core/model';
 import { cutLinksIn, reachesByZone } from '#core/present';
-import { lineChart, type Tick } from '../chart';
+import { type AxisTick, lineChart } from '../chart';
 import {
   allCurves,
   type ChartCurve,
@@ -117,7 +117,7 @@ function addNodesTick(
   { writes, horizonMs }: SimulateResult,
   stops: readonly number[],
   language: Language,
-): Tick[] {
+): AxisTick[] {
   const { month, component } = writes?.growth ?? {};
   if (!month || component === undefined || month * monthMs > horizonMs) return [];
   const event = formatIn(language)(messages.add, { name: componentNames[component] });

@@ -29,7 +29,7 @@ describe('the command line on a plan or a dump that cannot be read', () => {
   afterEach(() => desk.clear());
 
   for (const [path, what, spoil, cause] of unreadableFiles) {
-    it(`names ${path} that ${what}, and gives no tick`, () => {
+    it(`names ${path} that ${what}, and gives no ✓`, () => {
       spoil(join(desk.folder, path));
       const withState =
         path === plan ? [] : ['check topology.yaml --state state', 'survive topology.yaml --state state'];

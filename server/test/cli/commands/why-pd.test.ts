@@ -54,7 +54,7 @@ describe('why --pd', () => {
     assert.match(await ask(/^stores/, fails), /^regionwise: .*pd-ctl store.*500/);
   });
 
-  it('answers beside a topology without the stores, but gives no tick', async () => {
+  it('answers beside a topology without the stores, but gives no ✓', async () => {
     const answer = await ask(/^stores/, fails, 'samples/six-stores/topology.yaml');
     assert.match(answer, /"outcome":\{"status":"(?!ok).*did not send what `pd-ctl store`/);
   });

@@ -57,7 +57,7 @@ describe('language server: closed files on a disk', () => {
   });
   afterEach(() => desk.clear());
 
-  it('give a tick if all can be read', async () => {
+  it('give a ✓ if all can be read', async () => {
     assert.match((await lensTitles(open()))[0] ?? '', /^✓/);
   });
 
@@ -101,7 +101,7 @@ describe('language server: closed files on a disk', () => {
     });
 
   for (const [path, what, spoil, cause] of unreadableFiles) {
-    it(`are named everywhere, without a tick: ${path} ${what}`, async () => {
+    it(`are named everywhere, without a ✓: ${path} ${what}`, async () => {
       spoil(join(desk.folder, path));
       const uri = open();
       const name = path.replace('state/', '');
@@ -125,7 +125,7 @@ describe('language server: closed files on a disk', () => {
     });
   }
 
-  it('also remove the tick from the plan’s lenses if one cannot be read', async () => {
+  it('also remove the ✓ from the plan’s lenses if one cannot be read', async () => {
     desk.write({ 'topology.yaml': healthy, [dump]: '' });
     assert.deepEqual(
       new Set(await lensTitles(open(planText, plan))),

@@ -75,7 +75,7 @@ describe('language server: the lenses of a plan', () => {
     ]);
   });
 
-  it('have no tick above a finding about the reserve or about growth', async () => {
+  it('have no ✓ above a finding about the reserve or about growth', async () => {
     const rows = [
       ['data: 2.2 TB', /^objectives: ▲ If [\d.]+ fails, z1 needs [\d.]+ % of its disk space/],
       ['data: 1 TB, growth: 200 %/year', /^objectives: ▲ Enough today, but capacity runs short$/],
@@ -91,7 +91,7 @@ describe('language server: the lenses of a plan', () => {
     }
   });
 
-  it('have no tick unless the verdict has one', async () => {
+  it('have no ✓ unless the verdict has one', async () => {
     for (const [tiflash, expected] of [
       ['[{ host: 10.9.0.1 }]', /^objectives: ▲ Survives.* TiFlash/],
       ['[]', /^objectives: ✓ Survives/],

@@ -150,7 +150,7 @@ tikv_servers: [${each('{ host: 10.0.#.1, config: { server.labels: { zone: z#, ho
       await client.stop();
     });
 
-    it(`rto ${rto}: the lens has no tick before the simulation has ended`, async () => {
+    it(`rto ${rto}: the lens has no ✓ before the simulation has ended`, async () => {
       const { client, title } = await opened(rto, true);
       const refreshed = new Promise<void>((resolve) =>
         client.connection.onRequest('workspace/codeLens/refresh', () => resolve()),

@@ -77,7 +77,7 @@ export function cutResultOf(ending: Ending, trustsGuess = false): Unrendered<Cut
     fromMs: Math.max(0, ...lasting.map(({ fromMs }) => fromMs)),
     status,
     failing: alsoFailing(reach.failing, noQuorum),
-    sites: isInDoubt ? withoutTicks(sites) : sites,
+    sites: isInDoubt ? withoutOkMarks(sites) : sites,
     ...pdLeader,
     sentence: paragraph(explanationOf(reach, noQuorum, stage.reaches.forwardedShare(reach) > 0)),
     ...(busyDetour && { busyDetour }),
@@ -85,8 +85,8 @@ export function cutResultOf(ending: Ending, trustsGuess = false): Unrendered<Cut
   };
 }
 
-/** A site gets no tick if the nodes that it needs may be on the other side of a partition. */
-export function withoutTicks(sites: Unrendered<CutResult>['sites']): Unrendered<CutResult>['sites'] {
+/** A site gets no ✓ if the nodes that it needs may be on the other side of a partition. */
+export function withoutOkMarks(sites: Unrendered<CutResult>['sites']): Unrendered<CutResult>['sites'] {
   return sites.map((site) => (site.status === 'ok' ? { ...site, status: 'unknown' } : site));
 }
 

@@ -15,7 +15,7 @@ import { worsening } from '../worsened';
 const dataMargin = 1.1;
 
 /**
- * Returns true if `size` has a tick, also with a tenth more data, no condition gets worse, and each store that PD can
+ * Returns true if `size` has a ✓, also with a tenth more data, no condition gets worse, and each store that PD can
  * rebuild today still can be. Stores are given back only if a repair then needs no other zone.
  */
 export function* isAsSafe(today: Description, smaller: Description, horizon: number): Steps<boolean> {

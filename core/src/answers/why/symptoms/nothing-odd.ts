@@ -23,7 +23,7 @@ const messages = {
 };
 
 /** Returns the answer with a ? and these headlines, and with the step that shows the fields that it lacks. */
-export function withoutTick(
+export function withoutOkMark(
   answer: Unrendered<WhyResult>,
   evidence: Evidence,
   lacked: readonly StoreField[],
@@ -55,7 +55,7 @@ export function withNothingOdd(
   ];
   const worded = { ...answer, ...verdictFields({ ok: verdict.ok, points }) };
   if (lacked.length > 0)
-    return withoutTick(worded, evidence, lacked, [
+    return withoutOkMark(worded, evidence, lacked, [
       message(messages.lacks, { fields }),
       message(messages.lacksMany),
     ]);

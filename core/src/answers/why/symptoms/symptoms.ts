@@ -27,7 +27,7 @@ import { manyLeaders } from './many-leaders';
 import { manySmallRegions } from './many-regions';
 import { notLeaving } from './not-leaving';
 import { notRepaired } from './not-repaired';
-import { withNothingOdd, withoutTick } from './nothing-odd';
+import { withNothingOdd, withoutOkMark } from './nothing-odd';
 import { tooFewPeers } from './too-few-peers';
 
 /** The worst symptoms come first. */
@@ -78,7 +78,7 @@ export function withSymptoms(modelled: Unrendered<WhyResult>, evidence: Evidence
     const open = [...lacked, ...sightings.flatMap((sighting) => fieldsForHarm(sighting, evidence))];
     if (open.length > 0 && answer.outcome.status === 'ok') {
       const doubts = headlines.map((symptom) => message(messages.likelyByDesign, { symptom }));
-      return { ...withoutTick(answer, evidence, open, doubts), ...found };
+      return { ...withoutOkMark(answer, evidence, open, doubts), ...found };
     }
     const calm = headlineOf('ok', ...headlines.map((symptom) => message(messages.byDesign, { symptom })));
     return {

@@ -1,4 +1,4 @@
-/** Checks a history against what is known of the cluster, because too small a total would give a tick. */
+/** Checks a history against what is known of the cluster, because too small a total would give a ✓. */
 
 import { medianOf } from '../../../base/collections/statistics';
 import { type Message, message, tr } from '../../../base/messages/message';

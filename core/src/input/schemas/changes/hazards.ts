@@ -1,6 +1,6 @@
 /**
  * Lists the settings and fields whose change can do harm even if it is applied correctly. The files do not show the
- * clients or the stored data, so such a change gets no tick. Limits that are set for the first time or move
+ * clients or the stored data, so such a change gets no ✓. Limits that are set for the first time or move
  * tenfold need no row: `answers/change/classes/limits.ts` names them. Sources: the configuration reference of each component.
  */
 

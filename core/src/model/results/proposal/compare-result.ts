@@ -12,7 +12,7 @@ import type { Remarked } from '../statements/remark';
 export interface CompareResult extends Remarked {
   readonly schema: 'regionwise/compare/1';
   /**
-   * The mark of the last option, with its main difference. The reason has what the headline leaves out. A tick
+   * The mark of the last option, with its main difference. The reason has what the headline leaves out. A ✓
    * becomes a warning if the option has no safe way, survives or repairs less than today, or enlarges a measured size.
    */
   readonly outcome: Headline & { readonly reason?: string };

@@ -73,7 +73,7 @@ export function assumedStatements(result: SizeResult): Statement[] {
   ];
 }
 
-/** Names the estimate that is most likely to raise a count. A tick that is unlikely names that of its nearest limit. */
+/** Names the estimate that is most likely to raise a count. A ✓ that is unlikely names that of its nearest limit. */
 function estimateText(result: SizeResult): Wording {
   const doubts = doubtsOf(result);
   const nearest =

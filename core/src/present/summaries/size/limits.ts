@@ -11,7 +11,7 @@ export const nearShare = 0.8;
 const loadConditions: readonly ConditionName[] = ['machines', 'pd-load', 'tidb-cpu', 'network', 'disk-speed'];
 
 /**
- * Returns a statement for each limit. The nearest one explains a tick, and a limit that is passed explains a mark that
+ * Returns a statement for each limit. The nearest one explains a ✓, and a limit that is passed explains a mark that
  * more nodes do not change. A limit that an order already shows is a detail.
  */
 export function limitStatements(result: SizeResult): Statement[] {

@@ -91,7 +91,7 @@ export function sizeLines(
   };
 }
 
-/** Returns true if the CPU time of a query sets a QPS in the headline, decides an order, or could end a tick. */
+/** Returns true if the CPU time of a query sets a QPS in the headline, decides an order, or could end a ✓. */
 export function isQueryCostDecisive({ needs, holdings }: SizeResult): boolean {
   if (needs.some(({ short }) => short)) return needs.some(({ short, because }) => short && because === 'cpu');
   return (

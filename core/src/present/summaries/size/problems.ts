@@ -34,11 +34,11 @@ export function problemStatements(result: SizeResult, language: Language): State
   const isOnS3 =
     needs.some(({ component }) => component === 'tiflash-write') &&
     needs.every(({ component, because }) => component !== 'tiflash' || because !== null);
-  // A tick has room, and a lack of memory is a condition of its own.
+  // A ✓ has room, and a lack of memory is a condition of its own.
   const mayLackRoom = outcome.status !== 'ok' && markOf(result, 'memory') !== 'failed';
   return [
     ...conditionStatements(result),
-    // A repair across zones qualifies a tick, but changes no order.
+    // A repair across zones qualifies a ✓, but changes no order.
     ...repairStatements(result, additions.length > 0 ? 'detail' : 'main').map(
       (one): Statement => ({ ...one, status: 'warning' }),
     ),

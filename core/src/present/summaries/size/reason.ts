@@ -233,12 +233,12 @@ export function causeOf([first, ...others]: readonly Need[], today: string | und
   );
 }
 
-/** The headroom is the reason for a tick, and for "the data fits". Nobody who has a problem to end acts on it. */
+/** The headroom is the reason for a ✓, and for "the data fits". Nobody who has a problem to end acts on it. */
 function headroomStatements(result: SizeResult): Statement[] {
   const { outcome, holdings, saving, dataUnit } = result;
   // Without a workload, the headline has these limits.
   if (holdings !== undefined) return [];
-  const isTick = outcome.status === 'ok' && !saving;
+  const isOk = outcome.status === 'ok' && !saving;
   const doesFit = outcome.status === 'unknown' && outcome.decidedBy === 'query-load';
   // The limits are searched for only if they are shown.
   const range = localized((language) => {
@@ -247,9 +247,9 @@ function headroomStatements(result: SizeResult): Statement[] {
       ? render(message(messages.range, { most: dataRange(most, dataUnit) }), language)
       : '';
   });
-  const text = localized((language) => render(headroomText(result, isTick), language));
+  const text = localized((language) => render(headroomText(result, isOk), language));
   return [
-    ...(isTick ? reason : why)('headroom', 'headroom', isTick || doesFit, text),
+    ...(isOk ? reason : why)('headroom', 'headroom', isOk || doesFit, text),
     ...why('headroom-range', 'headroom:range', false, range),
   ];
 }

@@ -26,7 +26,7 @@ function planned([platform, old, wanted]: Edit) {
   return answer.result;
 }
 
-describe('a change that can do harm gets no tick', () => {
+describe('a change that can do harm gets no ✓', () => {
   const edits: readonly Edit[] = [
     setting('tidb', 'security.tls-version: TLSv1.3'),
     setting('tidb', 'instance.max_connections: 50'),
@@ -43,7 +43,7 @@ describe('a change that can do harm gets no tick', () => {
     it(edit[2].replace(/\s+/g, ' '), () => assert.notEqual(planned(edit).outcome.status, 'ok'));
 });
 
-describe('ordinary tuning keeps its tick', () => {
+describe('ordinary tuning keeps its ✓', () => {
   const edits: readonly Edit[] = [
     setting('tidb', 'log.level: warn'),
     setting('tidb', 'token-limit: 3000'),

@@ -134,7 +134,7 @@ describe('the answer on a rollback', () => {
     assert.match(steps[2]?.undo ?? '', /the rollbacks of earlier steps no longer apply/);
   });
 
-  it('gives no tick to a step whose rollback is refused', () => {
+  it('gives no ✓ to a step whose rollback is refused', () => {
     const { steps, outcome } = resultOf(withDeadStore, store(1));
     assert.match(steps[0]?.undo ?? '', /^There is no safe rollback\. 10\.0\.3\.2:20160 is down/);
     assert.equal(outcome.conditions.find(({ what }) => what === 'rollback')?.status, 'warning');

@@ -151,17 +151,14 @@ describe('the dated purchases', () => {
       assert.deepEqual([outcome.status, laterOrder], [status, text]);
     });
 
-  for (const [qps, isTick] of [
+  for (const [qps, isOk] of [
     ['1.1x', true],
     ['100', false],
   ] as const)
-    it(`an event with the QPS ${qps} beside a CPU that was measured at an unknown QPS ${isTick ? 'is' : 'is not'} counted`, () => {
+    it(`an event with the QPS ${qps} beside a CPU that was measured at an unknown QPS ${isOk ? 'is' : 'is not'} counted`, () => {
       const workload = `sizeOnDisk: 1 TB, ${events(`from: 2027-06-01, qps: ${qps}`)}`;
       const { outcome } = sized({ workload, more: 'observed: { tidbCpu: 10 %, tikvCpu: 5 % }' });
-      assert.equal(
-        outcome.conditions.find(({ what }) => what === 'nodes')?.status,
-        isTick ? 'ok' : 'unknown',
-      );
+      assert.equal(outcome.conditions.find(({ what }) => what === 'nodes')?.status, isOk ? 'ok' : 'unknown');
     });
 
   // After 730 days, 14.88 TB are expected on disks of 12 TB.

@@ -17,7 +17,7 @@ const withState = (fields: string) => ({
   'state/store.json': storeDump(stores).replace(',"state_name":"Up"', fields),
 });
 
-describe('a dump gives a tick only if it shows the state of every node', () => {
+describe('a dump gives a ✓ only if it shows the state of every node', () => {
   const rows = [
     ['a whole dump', withState(',"state_name":"Up"'), true],
     ['swapped names', { 'state/store.json': configDump({}), 'state/config.json': storeDump(stores) }, true],
@@ -28,16 +28,16 @@ describe('a dump gives a tick only if it shows the state of every node', () => {
     ['the number that Up and Down share', withState(',"state":0'), false],
     ['an unknown health', { 'state/health.json': healthDump(hosts, '').replace('true', '"maybe"') }, false],
   ] as const;
-  for (const [name, dumps, hasTick] of rows)
+  for (const [name, dumps, isOk] of rows)
     it(name, () => {
       const today = inputFiles({ 'topology.yaml': topology(hosts), 'topology.plan.yaml': plan, ...dumps });
       const answers = [survive(today), change(today, inputFiles(topology([...hosts, '10.0.1.9'])))];
       assert.deepEqual(
         answers.map((answer) => answer.ok && answer.result.outcome.status === 'ok'),
-        [hasTick, hasTick],
+        [isOk, isOk],
         answers.map((answer) => answer.ok && answer.result.outcome.headline).join(),
       );
-      if (hasTick || name === 'settings in store.json') return;
+      if (isOk || name === 'settings in store.json') return;
       assert.equal(answers[0]?.ok && answers[0].result.outcome.headline, 'Cannot tell which nodes are up');
     });
 });

@@ -15,7 +15,7 @@ import {
   tr,
 } from '#core/base';
 import { monthName, shortened, type UseChart } from '#core/model';
-import { roundTicks, type Tick, xAxisLabels } from '../../chart';
+import { type AxisTick, roundTicks, xAxisLabels } from '../../chart';
 import { html, type Markup, prose } from '../../markup';
 import { taskList } from '../../screen/tasks';
 import {
@@ -228,7 +228,7 @@ function scaleOf(chart: UseChart): { top: number; gridValues: number[] } {
 }
 
 /** Returns the labels of the time axis, the most important first. Their `x` is a day. */
-function ticksOf({ today }: UseChart, firstDay: number, lastDay: number, language: Language): Tick[] {
+function ticksOf({ today }: UseChart, firstDay: number, lastDay: number, language: Language): AxisTick[] {
   const monthCount = Math.ceil((lastDay - firstDay) / monthDays) + 12;
   const firstYear = today && Number(addDays(today, Math.floor(firstDay)).slice(0, 4));
   const ticks = Array.from({ length: monthCount }, (_, month) => {

@@ -53,7 +53,7 @@ export interface ReadOptions {
   readonly stores?: readonly KnownStore[] | undefined;
 }
 
-/** Returns the history in a file. It refuses a file with an unreadable value, because a wrong total could give a tick. */
+/** Returns the history in a file. It refuses a file with an unreadable value, because a wrong total could give a ✓. */
 export function readHistoryFile(
   path: string,
   text: string,

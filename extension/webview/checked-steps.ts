@@ -1,13 +1,13 @@
 import type { ChangePlan } from '../../server/src/protocol/requests';
 
 /**
- * Returns the steps of a change with their checkboxes set, in both the HTML and the Markdown. `ticks` has the state
+ * Returns the steps of a change with their checkboxes set, in both the HTML and the Markdown. `checked` has the state
  * of each checkbox, in order.
  */
-export function withTicks(changePlan: ChangePlan, ticks: readonly boolean[]): ChangePlan {
-  const setCheckboxes = (text: string, checkboxPattern: RegExp, ticked: string, unticked: string) => {
+export function withCheckedSteps(changePlan: ChangePlan, checked: readonly boolean[]): ChangePlan {
+  const setCheckboxes = (text: string, checkboxPattern: RegExp, on: string, off: string) => {
     let index = 0;
-    return text.replace(checkboxPattern, () => (ticks[index++] === true ? ticked : unticked));
+    return text.replace(checkboxPattern, () => (checked[index++] === true ? on : off));
   };
   return {
     ...changePlan,
