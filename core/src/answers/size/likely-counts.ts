@@ -13,10 +13,10 @@ import type { Description } from '../../model/description/describe';
 import type { Demand } from '../../model/sizing/demand';
 import type { NodeCounter } from './count-nodes';
 import { allowedMisses, futureCount, futuresFor } from './futures';
+import { type Counts, withPresentMachines } from './node-sets';
 import { type CountSearch, maxMachines } from './search';
-import { type Counts, withPresentMachines } from './sites';
 
-/** The machines at each site, for each search. Components on the same machines belong to one search. */
+/** The machines in each node set, for each search. Components on the same machines belong to one search. */
 export type FleetCounts = ReadonlyMap<CountSearch, Counts>;
 
 /** A component that still misses too many futures after this many steps is limited by something that nodes do not lift. */
@@ -197,14 +197,14 @@ export function countIn(fleet: FleetCounts, { search, component }: NodeCounter):
   return nodeCount(search.fleetWith(countsOf(fleet, search)).groups, component);
 }
 
-/** Returns the fleet with more machines at the smallest sites of each tier of a component. */
+/** Returns the fleet with more machines at the smallest node sets of each tier of a component. */
 function grown(fleet: FleetCounts, { search, component }: NodeCounter): FleetCounts {
   return new Map(fleet).set(search, search.grown(countsOf(fleet, search), component));
 }
 
-/** Returns whether `a` has at least the machines of `b` in each site. */
+/** Returns whether `a` has at least the machines of `b` in each node set. */
 function covers(a: Counts, b: Counts): boolean {
-  for (const [site, count] of b) if ((a.get(site) ?? 0) < count) return false;
+  for (const [nodeSet, count] of b) if ((a.get(nodeSet) ?? 0) < count) return false;
   return true;
 }
 

@@ -31,10 +31,10 @@ import { statedFillOf } from '../../model/sizing/measured/stated-fill';
 import { listsOnlyStores } from '../../model/sizing/subject';
 import { countedInputs, countersOf, type NodeCounter } from './count-nodes';
 import { extraNodes, newNodesOf } from './new-nodes';
+import type { Counts } from './node-sets';
 import { needSentence, type Order } from './order';
 import { firstScarce } from './schedule/cause';
 import { deadlineIn, plannedMonths, shortageTime } from './schedule/period';
-import type { Counts } from './sites';
 import { type DiskOrder, diskOrdersOf } from './verdict/disks';
 import { withOutOfService } from './verdict/out-of-service';
 import { limitingTypeOf } from './verdict/type-notes';
@@ -216,20 +216,20 @@ function lacksOf(
 function reasonFor(counter: NodeCounter, demand: Demand, month: number): Resource | 'failures' {
   const { component, search, smallest } = counter;
   const { counts } = smallest({ month, end: 'mid' });
-  const componentSites = [...counts]
-    .filter(([site]) => site.component === component)
+  const componentNodeSets = [...counts]
+    .filter(([nodeSet]) => nodeSet.component === component)
     .sort((a, b) => b[1] - a[1]);
-  const grownSites = componentSites.filter(([site, machines]) => machines > site.present);
+  const grownNodeSets = componentNodeSets.filter(([nodeSet, machines]) => machines > nodeSet.present);
   const reasonsWith = (fewer: Counts) =>
     lacksOf(counter, fewer, demand, month).map((lack) => ('resource' in lack ? lack.resource : 'failures'));
   // Uneven zones can lack what the next smaller order has, such as the room for a repair. That is no reason to buy.
-  const smaller = grownSites.length > 1 ? search.fewer(counts, component) : undefined;
+  const smaller = grownNodeSets.length > 1 ? search.fewer(counts, component) : undefined;
   const possible = smaller ? reasonsWith(smaller) : [];
   const reducedCounts = new Map(counts);
-  // Remove one machine from each site in turn, until something is lacking. One removal may not be enough, because
+  // Remove one machine from each node set in turn, until something is lacking. One removal may not be enough, because
   // zones that are kept equal may have a machine or two to spare.
-  for (const [site, machines] of grownSites.length > 0 ? grownSites : componentSites) {
-    reducedCounts.set(site, Math.max(0, machines - 1));
+  for (const [nodeSet, machines] of grownNodeSets.length > 0 ? grownNodeSets : componentNodeSets) {
+    reducedCounts.set(nodeSet, Math.max(0, machines - 1));
     const reasons = reasonsWith(reducedCounts);
     if (reasons.includes('failures')) return 'failures';
     const resources = reasons.flatMap((one) =>
@@ -237,7 +237,7 @@ function reasonFor(counter: NodeCounter, demand: Demand, month: number): Resourc
     );
     // Only a purchase is worth the search for the day. Otherwise the scarcest resource is named.
     const reason =
-      grownSites.length > 0 ? firstScarce(counter, reducedCounts, demand, month, resources) : resources[0];
+      grownNodeSets.length > 0 ? firstScarce(counter, reducedCounts, demand, month, resources) : resources[0];
     if (reason !== undefined) return reason;
   }
   return 'failures';

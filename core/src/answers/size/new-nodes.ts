@@ -1,4 +1,4 @@
-/** Turns the wanted number of machines at each site into the new nodes of an order. */
+/** Turns the wanted number of machines in each node set into the new nodes of an order. */
 
 import { groupBy } from '../../base/collections/maps';
 import { isAssumedDomain, placedFleetOf } from '../../model/capacity/assumed-domains';
@@ -7,19 +7,19 @@ import type { Description } from '../../model/description/describe';
 import { uniqueLabelValue } from '../../model/mean-shares/unique-label';
 import type { Component, NewNodes } from '../../model/results/size-result';
 import { machineSteps } from './choice/steps';
+import { type Counts, nodeSetsOf } from './node-sets';
 import { maxMachines } from './search';
-import { type Counts, sitesOf } from './sites';
 
 /** Returns the new nodes, grouped by their location and their other labels. Label keys keep the cluster's spelling. */
 export function newNodesOf(described: Description, counts: Counts, component: Component): NewNodes[] {
   return [...counts]
-    .filter(([site]) => site.component === component)
-    .flatMap(([site, count]) =>
-      site.added(Math.max(0, count - site.present)).flatMap((group) =>
+    .filter(([nodeSet]) => nodeSet.component === component)
+    .flatMap(([nodeSet, count]) =>
+      nodeSet.added(Math.max(0, count - nodeSet.present)).flatMap((group) =>
         [...groupBy(group.processes, ({ labels }) => pathOf(labels)).values()].map(
           (sameLabelProcesses): NewNodes => {
-            // New machines are copies of `site.model`, the site's typical machine.
-            const copiedNode = site.model.machines[0]?.[sameLabelProcesses[0].index];
+            // New machines are copies of `nodeSet.model`, the node set's typical machine.
+            const copiedNode = nodeSet.model.machines[0]?.[sameLabelProcesses[0].index];
             const writtenKeys = [...described.levels, ...(copiedNode?.labels ?? []).map(({ key }) => key)];
             // Leave out the labels that say nothing about where to add a machine: `engine`, a machine's own host name
             // (`uniqueLabelValue`), and guessed values.
@@ -47,7 +47,7 @@ export function newNodesOf(described: Description, counts: Counts, component: Co
 export function extraNodes(described: Description, component: Component, count: number): NewNodes[] {
   if (count <= 0) return [];
   const fleet = placedFleetOf(described);
-  for (const { nodeDelta, counts } of machineSteps(fleet, sitesOf(fleet, component, true), 1, maxMachines))
+  for (const { nodeDelta, counts } of machineSteps(fleet, nodeSetsOf(fleet, component, true), 1, maxMachines))
     if (nodeDelta >= Math.min(count, maxMachines)) return newNodesOf(described, counts, component);
   return [];
 }

@@ -1,7 +1,7 @@
 /**
- * Searches for the smallest fleet that has enough capacity, by varying the number of machines at each site.
+ * Searches for the smallest fleet that has enough capacity, by varying the number of machines in each node set.
  * - A tier is a set of stores that the same placement rules may use.
- * - A site is the machines of one component and one tier in one zone. `site.present` is their number today.
+ * - A node set is the machines of one component and one tier in one zone. `nodeSet.present` is their number today.
  */
 
 import { fewest } from '../../base/collections/fewest';
@@ -25,12 +25,12 @@ import { fillsUnknownDisks, withoutGuessedDisks } from '../../model/disks/accoun
 import type { Component } from '../../model/results/size-result';
 import { type Demand, knowsLoad } from '../../model/sizing/demand';
 import type { Outlook } from '../../model/sizing/work';
-import { type Counts, type NodeSet, resized, sitesOf } from './sites';
+import { type Counts, type NodeSet, nodeSetsOf, resized } from './node-sets';
 
 /** The maximum number of machines of one component. No published cluster comes near it. */
 export const maxMachines = 10_000;
 
-/** A step of `grown` adds this fraction to the smallest sites. What turns out to be too much is removed afterwards. */
+/** A step of `grown` adds this fraction to the smallest node sets. What turns out to be too much is removed afterwards. */
 const growthStep = 0.15;
 
 /** The result of a search. */
@@ -65,7 +65,7 @@ export function searchesOf(fleet: Fleet, components: readonly Component[]): Coun
  * several outlooks.
  */
 export class CountSearch {
-  readonly sites: readonly NodeSet[];
+  readonly nodeSets: readonly NodeSet[];
   readonly today: Counts;
   private readonly baseFleet: Fleet;
   private readonly fleetCache = new Map<string, Fleet>();
@@ -75,8 +75,8 @@ export class CountSearch {
     fleet: Fleet,
     readonly components: readonly Component[],
   ) {
-    this.sites = components.flatMap((component) => sitesOf(fleet, component));
-    this.today = new Map(this.sites.map((site) => [site, site.present]));
+    this.nodeSets = components.flatMap((component) => nodeSetsOf(fleet, component));
+    this.today = new Map(this.nodeSets.map((nodeSet) => [nodeSet, nodeSet.present]));
     this.baseFleet = {
       ...fleet,
       groups: fleet.groups.filter(({ processes }) =>
@@ -124,47 +124,51 @@ export class CountSearch {
   }
 
   /**
-   * Returns the smallest accepted fleet. Grows the smallest sites until `accepts` holds, and then removes as many
+   * Returns the smallest accepted fleet. Grows the smallest node sets until `accepts` holds, and then removes as many
    * machines as possible. If a component needs no new machines, its count may fall below today's. Machines are never
    * moved.
    */
   smallest(demand: Demand, outlook: Outlook, accepts = this.acceptsIn(demand, outlook)): SmallestFleet {
-    const guess = (sites: readonly NodeSet[]) => firstGuess(sites, withoutGuessedDisks(demand), outlook);
+    const guess = (nodeSets: readonly NodeSet[]) =>
+      firstGuess(nodeSets, withoutGuessedDisks(demand), outlook);
     let counts = this.today;
     if (!accepts(counts)) {
-      const raisedTo = (perSite: number): Counts =>
-        new Map(this.sites.map((site) => [site, Math.max(site.present, perSite)]));
-      const maxPerSite = Math.floor((maxMachines * this.components.length) / this.sites.length);
+      const raisedTo = (perNodeSet: number): Counts =>
+        new Map(this.nodeSets.map((nodeSet) => [nodeSet, Math.max(nodeSet.present, perNodeSet)]));
+      const maxPerNodeSet = Math.floor((maxMachines * this.components.length) / this.nodeSets.length);
       // The first guess ignores failures and uneven zones, so evaluate it and scale it by its overload. This works
       // because usage falls roughly in proportion to the number of machines.
-      const firstPerSite = Math.min(maxPerSite, Math.max(guess(this.sites), Math.min(...counts.values())));
+      const firstPerNodeSet = Math.min(
+        maxPerNodeSet,
+        Math.max(guess(this.nodeSets), Math.min(...counts.values())),
+      );
       // `scalable` is the highest use that more nodes can lower.
-      const overloadFactors = this.lacks(raisedTo(firstPerSite), demand, outlook).map((lack) =>
+      const overloadFactors = this.lacks(raisedTo(firstPerNodeSet), demand, outlook).map((lack) =>
         'limit' in lack ? lack.scalable / lack.limit : 1,
       );
-      const perSite = fewest(
+      const perNodeSet = fewest(
         (candidate) => accepts(raisedTo(candidate)),
-        Math.ceil(firstPerSite * Math.max(1, ...overloadFactors)),
-        maxPerSite,
+        Math.ceil(firstPerNodeSet * Math.max(1, ...overloadFactors)),
+        maxPerNodeSet,
       );
-      counts = raisedTo(perSite ?? maxPerSite);
-      if (perSite === undefined) return { counts, fleet: this.fleetWith(counts), isAccepted: false };
-      // Every site now has at least `perSite` machines, but only some sites need that many, so trim the others. If a
-      // site's own guess is less than half of `perSite`, its search starts at that guess, which saves steps.
-      const trimGuess = (sites: readonly NodeSet[]) =>
-        guess(sites) < perSite / 2 ? guess(sites) : maxMachines;
-      counts = this.traded(this.withoutSpareNewMachines(counts, this.sites, accepts, trimGuess), accepts);
+      counts = raisedTo(perNodeSet ?? maxPerNodeSet);
+      if (perNodeSet === undefined) return { counts, fleet: this.fleetWith(counts), isAccepted: false };
+      // Every node set now has at least `perNodeSet` machines, but only some node sets need that many, so trim the others. If a
+      // node set's own guess is less than half of `perNodeSet`, its search starts at that guess, which saves steps.
+      const trimGuess = (nodeSets: readonly NodeSet[]) =>
+        guess(nodeSets) < perNodeSet / 2 ? guess(nodeSets) : maxMachines;
+      counts = this.traded(this.withoutSpareNewMachines(counts, this.nodeSets, accepts, trimGuess), accepts);
       if (this.components.length > 1) counts = this.withoutLastSpares(counts, accepts);
     }
     // Try fewer machines than today for each component that has a known load and needs no new machines.
-    for (const [component, componentSites] of groupBy(this.sites, (site) => site.component)) {
+    for (const [component, componentNodeSets] of groupBy(this.nodeSets, (nodeSet) => nodeSet.component)) {
       if (!knowsLoad(demand, component) || fillsUnknownDisks(demand, component)) continue;
-      if (componentSites.some((site) => counts.get(site) !== site.present)) continue;
-      const tiers = groupBy(componentSites, ({ tier }) => tier);
-      // A placement rule that spans several tiers keeps its copies apart only if every site keeps a machine.
-      const minPerSite = tiers.size > 1 ? 1 : 0;
-      for (const sites of tiers.values())
-        counts = this.trimmed(counts, sites, () => minPerSite, accepts, guess(sites));
+      if (componentNodeSets.some((nodeSet) => counts.get(nodeSet) !== nodeSet.present)) continue;
+      const tiers = groupBy(componentNodeSets, ({ tier }) => tier);
+      // A placement rule that spans several tiers keeps its copies apart only if every node set keeps a machine.
+      const minPerNodeSet = tiers.size > 1 ? 1 : 0;
+      for (const nodeSets of tiers.values())
+        counts = this.trimmed(counts, nodeSets, () => minPerNodeSet, accepts, guess(nodeSets));
     }
     return { counts, fleet: this.fleetWith(counts), isAccepted: true };
   }
@@ -174,13 +178,14 @@ export class CountSearch {
     return lacksNodesForLoad(this.fleetWith(counts), this.ownPartOf(demand), outlook, components);
   }
 
-  /** Returns the counts with more machines at the smallest sites of each tier of a component. */
+  /** Returns the counts with more machines at the smallest node sets of each tier of a component. */
   grown(start: Counts, component: Component): Counts {
     const counts = new Map(start);
-    const ownSites = [...counts].filter(([site]) => site.component === component);
-    for (const tier of groupBy(ownSites, ([site]) => site.tier).values()) {
-      const perSite = Math.floor(Math.min(...tier.map(([, count]) => count)) * (1 + growthStep)) + 1;
-      for (const [site, count] of tier) counts.set(site, Math.max(count, Math.min(perSite, maxMachines)));
+    const ownNodeSets = [...counts].filter(([nodeSet]) => nodeSet.component === component);
+    for (const tier of groupBy(ownNodeSets, ([nodeSet]) => nodeSet.tier).values()) {
+      const perNodeSet = Math.floor(Math.min(...tier.map(([, count]) => count)) * (1 + growthStep)) + 1;
+      for (const [nodeSet, count] of tier)
+        counts.set(nodeSet, Math.max(count, Math.min(perNodeSet, maxMachines)));
     }
     return counts;
   }
@@ -190,23 +195,23 @@ export class CountSearch {
    * machines go first. Zones that must stay equal each lose a machine.
    */
   fewer(counts: Counts, component: Component): Counts | undefined {
-    const sites = [...counts].filter(([site, count]) => site.component === component && count > 0);
-    const grownSites = sites.filter(([site, count]) => count > site.present);
-    const candidates = (grownSites.length > 0 ? grownSites : sites).sort((a, b) => b[1] - a[1]);
+    const nodeSets = [...counts].filter(([nodeSet, count]) => nodeSet.component === component && count > 0);
+    const grownNodeSets = nodeSets.filter(([nodeSet, count]) => count > nodeSet.present);
+    const candidates = (grownNodeSets.length > 0 ? grownNodeSets : nodeSets).sort((a, b) => b[1] - a[1]);
     const [largest] = candidates;
     if (largest === undefined) return undefined;
     const reduced = this.keepsZonesEqual(largest[0])
-      ? candidates.filter(([site, count]) => site.tier === largest[0].tier && count === largest[1])
+      ? candidates.filter(([nodeSet, count]) => nodeSet.tier === largest[0].tier && count === largest[1])
       : [largest];
-    return new Map([...counts, ...reduced.map(([site, count]) => [site, count - 1] as const)]);
+    return new Map([...counts, ...reduced.map(([nodeSet, count]) => [nodeSet, count - 1] as const)]);
   }
 
   /** Returns the counts with as few machines of one component as `accepts` allows, but no fewer than in `least`. */
   lowered(start: Counts, component: Component, least: Counts, accepts: Accepts, guess = maxMachines): Counts {
-    const componentSites = this.sites.filter((site) => site.component === component);
+    const componentNodeSets = this.nodeSets.filter((nodeSet) => nodeSet.component === component);
     let counts = start;
-    for (const sites of groupBy(componentSites, growthKey).values())
-      counts = this.trimmed(counts, sites, (site) => least.get(site) ?? 0, accepts, guess);
+    for (const nodeSets of groupBy(componentNodeSets, growthKey).values())
+      counts = this.trimmed(counts, nodeSets, (nodeSet) => least.get(nodeSet) ?? 0, accepts, guess);
     return counts;
   }
 
@@ -230,30 +235,30 @@ export class CountSearch {
     };
   }
 
-  /** Returns the counts without the new machines that these sites do not need. `guess` gives the first count to try. */
+  /** Returns the counts without the new machines that these node sets do not need. `guess` gives the first count to try. */
   private withoutSpareNewMachines(
     start: Counts,
-    sites: readonly NodeSet[],
+    nodeSets: readonly NodeSet[],
     accepts: Accepts,
     guess = (_: readonly NodeSet[]) => maxMachines,
   ): Counts {
     let counts = start;
-    const kinds = [...groupBy(sites, growthKey).values()];
+    const kinds = [...groupBy(nodeSets, growthKey).values()];
     // The Raft logs of all stores count among the copies, so trimming one kind of store can relieve an earlier kind.
     const relieved = kinds.filter(([{ component }]) => component === 'tikv').slice(0, -1);
-    for (const equalSites of [...kinds, ...relieved])
-      counts = this.trimmed(counts, equalSites, ({ present }) => present, accepts, guess(equalSites));
+    for (const equalNodeSets of [...kinds, ...relieved])
+      counts = this.trimmed(counts, equalNodeSets, ({ present }) => present, accepts, guess(equalNodeSets));
     return counts;
   }
 
   /**
-   * Takes the next smaller counts while they are enough. Trimming assumes that equal sites are interchangeable, but on
+   * Takes the next smaller counts while they are enough. Trimming assumes that equal node sets are interchangeable, but on
    * shared machines the other component loads them unevenly.
    */
   private withoutLastSpares(counts: Counts, accepts: Accepts): Counts {
     for (const component of this.components) {
       const smaller = this.fewer(counts, component);
-      if (smaller && [...smaller].every(([site, count]) => count >= site.present) && accepts(smaller))
+      if (smaller && [...smaller].every(([nodeSet, count]) => count >= nodeSet.present) && accepts(smaller))
         return this.withoutLastSpares(smaller, accepts);
     }
     return counts;
@@ -266,18 +271,18 @@ export class CountSearch {
   private traded(start: Counts, accepts: Accepts): Counts {
     let counts = start;
     for (const component of this.components) {
-      const componentSites = this.sites.filter((site) => site.component === component);
-      const otherSites = this.sites.filter((site) => site.component !== component);
-      while (otherSites.some((site) => counts.get(site) !== site.present)) {
+      const componentNodeSets = this.nodeSets.filter((nodeSet) => nodeSet.component === component);
+      const otherNodeSets = this.nodeSets.filter((nodeSet) => nodeSet.component !== component);
+      while (otherNodeSets.some((nodeSet) => counts.get(nodeSet) !== nodeSet.present)) {
         const increased = new Map(
-          [...counts].map(([site, count]) => [
-            site,
-            componentSites.includes(site) ? Math.floor(count * 1.1) + 1 : count,
+          [...counts].map(([nodeSet, count]) => [
+            nodeSet,
+            componentNodeSets.includes(nodeSet) ? Math.floor(count * 1.1) + 1 : count,
           ]),
         );
         const candidate = this.withoutSpareNewMachines(
           increased,
-          [...otherSites, ...componentSites],
+          [...otherNodeSets, ...componentNodeSets],
           accepts,
         );
         if (sum([...candidate.values()]) >= sum([...counts.values()]) || !accepts(candidate)) break;
@@ -288,28 +293,28 @@ export class CountSearch {
   }
 
   /**
-   * Removes machines from the largest of these sites while `accepts` holds. `guess` is the first count to try for a
-   * site.
+   * Removes machines from the largest of these node sets while `accepts` holds. `guess` is the first count to try for a
+   * node set.
    */
   private trimmed(
     counts: Counts,
-    sites: readonly [NodeSet, ...NodeSet[]],
-    minMachinesOf: (site: NodeSet) => number,
+    nodeSets: readonly [NodeSet, ...NodeSet[]],
+    minMachinesOf: (nodeSet: NodeSet) => number,
     accepts: Accepts,
     guess: number,
   ): Counts {
     // A step stands for one set of counts, and a higher step has more machines. If the zones must stay equal, each
-    // step adds a machine to every site. Otherwise each step adds a machine to one site, in turn.
-    const stepsPerRound = this.keepsZonesEqual(sites[0]) ? 1 : sites.length;
+    // step adds a machine to every node set. Otherwise each step adds a machine to one node set, in turn.
+    const stepsPerRound = this.keepsZonesEqual(nodeSets[0]) ? 1 : nodeSets.length;
     const countsAt = (step: number): Counts =>
       new Map([
         ...counts,
-        ...sites.map((site, index): [NodeSet, number] => {
-          const perSite = Math.ceil((step - (index % stepsPerRound)) / stepsPerRound);
-          return [site, Math.min(counts.get(site) ?? 0, Math.max(minMachinesOf(site), perSite))];
+        ...nodeSets.map((nodeSet, index): [NodeSet, number] => {
+          const perNodeSet = Math.ceil((step - (index % stepsPerRound)) / stepsPerRound);
+          return [nodeSet, Math.min(counts.get(nodeSet) ?? 0, Math.max(minMachinesOf(nodeSet), perNodeSet))];
         }),
       ]);
-    const maxStep = stepsPerRound * Math.max(...sites.map((site) => counts.get(site) ?? 0));
+    const maxStep = stepsPerRound * Math.max(...nodeSets.map((nodeSet) => counts.get(nodeSet) ?? 0));
     return countsAt(fewest((step) => accepts(countsAt(step)), stepsPerRound * guess, maxStep) ?? maxStep);
   }
 
@@ -318,10 +323,12 @@ export class CountSearch {
    * smaller zone would then fill up first.
    */
   private keepsZonesEqual({ component, tier, model }: NodeSet): boolean {
-    const zones = this.sites.filter((site) => site.component === component && site.tier === tier).length;
+    const zones = this.nodeSets.filter(
+      (nodeSet) => nodeSet.component === component && nodeSet.tier === tier,
+    ).length;
     return (
       component === 'tikv' &&
-      // `model` is the site's typical machine.
+      // `model` is the node set's typical machine.
       processesOf(model, component).some(({ rules }) =>
         rules.some((index) => zones <= (this.baseFleet.rules[index]?.count ?? 0)),
       )
@@ -333,7 +340,7 @@ export class CountSearch {
   }
 }
 
-/** Returns a key that is equal for sites that grow together: they have equal disks, and get equal shares of the queries. */
+/** Returns a key that is equal for node sets that grow together: they have equal disks, and get equal shares of the queries. */
 export function growthKey({ component, tier, groups, servesApplication }: NodeSet): string {
   const disks = groups.map((group) =>
     sum(processesOf(group, 'tikv').map((one) => diskOf(group, one))).toPrecision(2),
@@ -341,11 +348,13 @@ export function growthKey({ component, tier, groups, servesApplication }: NodeSe
   return `${component} ${tier} ${servesApplication} ${component === 'tikv' ? [...new Set(disks)].sort() : ''}`;
 }
 
-/** Returns the machines that each site would need if the totals were spread evenly and nothing failed. */
-function firstGuess(sites: readonly NodeSet[], { works, subject }: Demand, outlook: Outlook): number {
+/** Returns the machines that each node set would need if the totals were spread evenly and nothing failed. */
+function firstGuess(nodeSets: readonly NodeSet[], { works, subject }: Demand, outlook: Outlook): number {
   const guesses = works.map(({ component, amount, typicalCapacity, limit }) => {
     const nodes = sum(
-      sites.map((site) => (site.component === component ? processesOf(site.model, component).length : 0)),
+      nodeSets.map((nodeSet) =>
+        nodeSet.component === component ? processesOf(nodeSet.model, component).length : 0,
+      ),
     );
     return Math.ceil(amount(outlook, subject.replicas) / ((typicalCapacity ?? 0) * limit * nodes));
   });

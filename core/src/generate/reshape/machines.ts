@@ -2,7 +2,7 @@
 
 import { growingSteps } from '../../answers/size/choice/resizing';
 import { machineMaker, type NewMachine } from '../../answers/size/new-machines';
-import type { NodeSet } from '../../answers/size/sites';
+import type { NodeSet } from '../../answers/size/node-sets';
 import { cached, groupBy } from '../../base/collections/maps';
 import { tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';

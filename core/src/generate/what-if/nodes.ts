@@ -3,7 +3,7 @@
 import { growingSteps, nodesToRemove, shrinkingSteps } from '../../answers/size/choice/resizing';
 import { type NewMachine, newMachinesOf, type Ordered } from '../../answers/size/new-machines';
 import { newNodesOf } from '../../answers/size/new-nodes';
-import { type Counts, sitesOf } from '../../answers/size/sites';
+import { type Counts, nodeSetsOf } from '../../answers/size/node-sets';
 import { maxTriedNodes, ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { groupBy } from '../../base/collections/maps';
 import { once } from '../../base/collections/remembered';
@@ -51,7 +51,7 @@ export function nodeControl(
   if (presentCount === 0) return undefined;
   const name = componentNames[component];
   const isForTikv = component === 'tikv';
-  const sites = once(() => sitesOf(placedFleetOf(described), component));
+  const nodeSets = once(() => nodeSetsOf(placedFleetOf(described), component));
   const fewer = once(() =>
     shrinkingSteps(described, component).filter(({ nodeDelta, counts }) =>
       isForTikv ? [...counts.values()].every((count) => count > 0) : presentCount + nodeDelta > 0,
@@ -64,15 +64,15 @@ export function nodeControl(
     growingSteps(
       described,
       component,
-      Math.max(2 * presentCount, 12 * sites().length, Math.min(wanted - presentCount, maxTriedNodes)),
+      Math.max(2 * presentCount, 12 * nodeSets().length, Math.min(wanted - presentCount, maxTriedNodes)),
     );
-  // Returns true if the slider should offer only counts that keep the sites equal in size. If TiKV has no more zones
+  // Returns true if the slider should offer only counts that keep the node sets equal in size. If TiKV has no more zones
   // than replicas, every zone holds a full copy of the data. The smallest zone then limits the capacity, so uneven
   // growth gains nothing. Zones are counted per tier, which is a set of stores under the same placement rules.
-  const needsEvenSites = () =>
+  const needsEvenNodeSets = () =>
     isForTikv &&
-    new Set(sites().map(({ tier }) => tier)).size * Math.ceil(described.demand.subject.replicas) >=
-      sites().length;
+    new Set(nodeSets().map(({ tier }) => tier)).size * Math.ceil(described.demand.subject.replicas) >=
+      nodeSets().length;
   const isScheduled = component === 'tiflash-compute' && (plan?.computeNodes.length ?? 0) > 0;
   return {
     key: component,
@@ -80,7 +80,7 @@ export function nodeControl(
     present: presentCount,
     steps: () =>
       [...fewer(), ...more()].flatMap(({ nodeDelta, isEven }) =>
-        isEven || !needsEvenSites() ? presentCount + nodeDelta : [],
+        isEven || !needsEvenNodeSets() ? presentCount + nodeDelta : [],
       ),
     print: (count) => message(verbatim(String(count))),
     refusal:

@@ -4,7 +4,7 @@
  * would not change an answer.
  */
 
-import { sitesOf } from '../../answers/size/sites';
+import { nodeSetsOf } from '../../answers/size/node-sets';
 import { groupBy } from '../../base/collections/maps';
 import { message, tr } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
@@ -175,7 +175,7 @@ function amountEntries(running: Description, stated: Description, isPrecise = fa
 
 /** Returns the disk that `size` gives a new TiKV machine of the running cluster, in bytes. */
 function newDiskBytesOf(running: Description): number | undefined {
-  const [model] = sitesOf(fleetOf(running), 'tikv')[0]?.model.machines[0] ?? [];
+  const [model] = nodeSetsOf(fleetOf(running), 'tikv')[0]?.model.machines[0] ?? [];
   return running.stores.find(({ node }) => node === model)?.store.capacityBytes;
 }
 

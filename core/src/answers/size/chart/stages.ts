@@ -13,9 +13,9 @@ import type { Deadline } from '../../../model/results/size/deadline';
 import type { LimitStep } from '../../../model/results/size/purchase-plan';
 import type { Work } from '../../../model/sizing/work';
 import { countersOf } from '../count-nodes';
+import type { Counts } from '../node-sets';
 import { deliveriesOf } from '../schedule/deliveries';
 import { deadlineIn } from '../schedule/period';
-import type { Counts } from '../sites';
 import { orderedCountsOf, ordersOf } from '../verdict/accepted-orders';
 
 export interface Charted {
@@ -36,7 +36,7 @@ export interface Course {
 export interface ChartStage {
   readonly step: Omit<LimitStep, 'limit' | 'deadline'>;
   readonly described: Description;
-  /** The machines at each site. Undefined for those that the cluster has. */
+  /** The machines in each node set. Undefined for those that the cluster has. */
   readonly counts: Counts | undefined;
   /** The day whose load is judged: the deadline of the next stage, or else the end of the period. */
   readonly judgedDay: number;
@@ -92,7 +92,7 @@ export function stagesOf({ today, changed, addsNodes, horizon }: Course, charted
   });
 }
 
-/** Returns the machines at each site once the component has this many nodes. */
+/** Returns the machines in each node set once the component has this many nodes. */
 function countsWith(
   described: Description,
   component: Component,

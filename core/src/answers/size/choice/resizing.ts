@@ -9,15 +9,15 @@ import type { Description } from '../../../model/description/describe';
 import { atLikelyLocation, type Node } from '../../../model/description/nodes';
 import type { Component } from '../../../model/results/resource';
 import { countersOf } from '../count-nodes';
+import { type Counts, type NodeSet, nodeSetsOf } from '../node-sets';
 import { plannedMonths } from '../schedule/period';
 import { growthKey } from '../search';
-import { type Counts, type NodeSet, sitesOf } from '../sites';
 import { orderedCountsOf, ordersOf } from '../verdict/accepted-orders';
 import { intendedShares, type MachineStep, machineSteps } from './steps';
 
 /**
  * Returns `limit` steps that each add a machine. If `size` orders machines, the first steps add exactly those. Only the
- * sites that `isWanted` accepts grow, unless it accepts none.
+ * node sets that `isWanted` accepts grow, unless it accepts none.
  */
 export function growingSteps(
   described: Description,
@@ -26,16 +26,20 @@ export function growingSteps(
   isWanted = (_: NodeSet) => true,
 ): MachineStep[] {
   const fleet = likelyFleetOf(described);
-  const present = sitesOf(fleet, component, true);
-  // The search for an order fills equal sites as the steps do, so its time can be saved.
+  const present = nodeSetsOf(fleet, component, true);
+  // The search for an order fills equal node sets as the steps do, so its time can be saved.
   const areAlike =
     fleet === placedFleetOf(described) &&
-    present.every((site) => site.present > 0) &&
+    present.every((nodeSet) => nodeSet.present > 0) &&
     new Set(present.map(growthKey)).size === 1 &&
     intendedShares(fleet, present) === undefined;
   const ordered = areAlike ? undefined : searchedOrder(described, component);
-  const sites = ordered ? [...ordered.keys()].filter((site) => site.component === component) : present;
-  return [...machineSteps(fleet, sites.some(isWanted) ? sites.filter(isWanted) : sites, 1, limit, ordered)];
+  const nodeSets = ordered
+    ? [...ordered.keys()].filter((nodeSet) => nodeSet.component === component)
+    : present;
+  return [
+    ...machineSteps(fleet, nodeSets.some(isWanted) ? nodeSets.filter(isWanted) : nodeSets, 1, limit, ordered),
+  ];
 }
 
 /** Returns the counts that the load needs, or undefined if it needs no more machines of the component. */
@@ -55,8 +59,8 @@ export function shrinkingSteps(
 ): MachineStep[] {
   const whole = likelyFleetOf(described);
   const fleet = among ? { ...whole, groups: groupsWith(whole.groups, among) } : whole;
-  const sites = sitesOf(fleet, component).filter(({ present }) => present > 0);
-  return [...machineSteps(fleet, sites, -1, Number.POSITIVE_INFINITY)];
+  const nodeSets = nodeSetsOf(fleet, component).filter(({ present }) => present > 0);
+  return [...machineSteps(fleet, nodeSets, -1, Number.POSITIVE_INFINITY)];
 }
 
 /**
@@ -66,12 +70,12 @@ export function shrinkingSteps(
 export function nodesToRemove(described: Description, counts: Counts): Node[] {
   const byMachine = groupBy(described.nodes, ({ machine }) => machine);
   const processCount = (node: Node | undefined) => (node && byMachine.get(node.machine)?.length) ?? 0;
-  return [...counts].flatMap(([site, count]) =>
-    [...site.removed(Math.max(0, site.present - count))].flatMap(([group, removedCount]) =>
+  return [...counts].flatMap(([nodeSet, count]) =>
+    [...nodeSet.removed(Math.max(0, nodeSet.present - count))].flatMap(([group, removedCount]) =>
       group.machines
         .toSorted(([a], [b]) => processCount(b) - processCount(a) || compareNatural(a?.id ?? '', b?.id ?? ''))
         .slice(-removedCount)
-        .flatMap((nodes) => processesOf(group, site.component).flatMap(({ index }) => nodes[index] ?? [])),
+        .flatMap((nodes) => processesOf(group, nodeSet.component).flatMap(({ index }) => nodes[index] ?? [])),
     ),
   );
 }

@@ -63,7 +63,9 @@ export function evenCutsOf(described: Description, { component, machines }: Redu
     .slice(0, machines)
     .flatMap(({ counts }, index) => {
       const alikeToday = groupBy(counts, ([{ present }]) => present);
-      const staysEqual = [...alikeToday.values()].every((sites) => areEqual(sites.map(([, count]) => count)));
+      const staysEqual = [...alikeToday.values()].every((nodeSets) =>
+        areEqual(nodeSets.map(([, count]) => count)),
+      );
       return staysEqual ? index + 1 : [];
     })
     .reverse();

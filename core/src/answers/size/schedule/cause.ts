@@ -5,7 +5,7 @@ import { hasGrowth } from '../../../model/capacity/limit/deciding';
 import type { Resource } from '../../../model/results/resource';
 import type { Demand } from '../../../model/sizing/demand';
 import type { NodeCounter } from '../count-nodes';
-import type { Counts } from '../sites';
+import type { Counts } from '../node-sets';
 
 /** Returns the resources that the counter's component lacks with these counts in `month`, the scarcest first. */
 export function scarceResources(

@@ -21,8 +21,8 @@ import {
   useSentences,
 } from '../arithmetic/table';
 import { countersOf } from '../count-nodes';
+import type { Counts } from '../node-sets';
 import type { Order } from '../order';
-import type { Counts } from '../sites';
 import { orderedCountsOf } from './accepted-orders';
 
 /** Returns the arithmetic of an order's count in `month`, or null if no resource decides it by mean shares. */

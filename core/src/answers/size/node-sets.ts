@@ -1,5 +1,5 @@
 /**
- * Defines the sites at which machines of a component can be added or removed. A site is one tier in one zone. A *tier*
+ * Defines the node sets in which machines of a component can be added or removed. A node set is one tier in one zone. A *tier*
  * is a set of stores that match the same placement rules, such as all stores with `disk=ssd`. A `FleetGroup` is a number of
  * equal machines in one location.
  */
@@ -42,11 +42,11 @@ export interface NodeSet {
 }
 
 /**
- * Returns a component's sites. New TiKV machines go only to locations that already have stores of their tier. Other
+ * Returns a component's node sets. New TiKV machines go only to locations that already have stores of their tier. Other
  * components may be added in any failure domain that has TiKV. With `usesAllZones`, components whose zones are known
  * may go to each zone of TiKV, even if the plan does not ask to survive the loss of one.
  */
-export function sitesOf(fleet: Fleet, component: Component, usesAllZones = false): NodeSet[] {
+export function nodeSetsOf(fleet: Fleet, component: Component, usesAllZones = false): NodeSet[] {
   const groupsRunning = (wanted: Component) =>
     fleet.groups.filter((group) => processesOf(group, wanted).length > 0);
   const componentGroups = groupsRunning(component);
@@ -222,16 +222,16 @@ function evenDistributor(
   };
 }
 
-/** The number of machines at each site. */
+/** The number of machines in each node set. */
 export type Counts = ReadonlyMap<NodeSet, number>;
 
 /** Returns the fleet with these counts. */
 export function resized(fleet: Fleet, counts: Counts): Fleet {
-  const removals = [...counts].flatMap(([site, count]) =>
-    [...site.removed(Math.max(0, site.present - count))].map(([group, machines]) => ({
+  const removals = [...counts].flatMap(([nodeSet, count]) =>
+    [...nodeSet.removed(Math.max(0, nodeSet.present - count))].map(([group, machines]) => ({
       group,
       machines,
-      component: site.component,
+      component: nodeSet.component,
     })),
   );
   const byGroup = groupBy(removals, ({ group }) => group);
@@ -249,11 +249,13 @@ export function resized(fleet: Fleet, counts: Counts): Fleet {
       return subgroupOf(group, start, (starts[index + 1] ?? group.count) - start, processes);
     });
   });
-  const added = [...counts].flatMap(([site, count]) => site.added(Math.max(0, count - site.present)));
+  const added = [...counts].flatMap(([nodeSet, count]) =>
+    nodeSet.added(Math.max(0, count - nodeSet.present)),
+  );
   return { rules: fleet.rules, tolerance: fleet.tolerance, groups: [...kept, ...added] };
 }
 
-/** Returns the counts with at least today's machines at each site. */
+/** Returns the counts with at least today's machines in each node set. */
 export function withPresentMachines(counts: Counts): Counts {
-  return new Map([...counts].map(([site, count]) => [site, Math.max(site.present, count)]));
+  return new Map([...counts].map(([nodeSet, count]) => [nodeSet, Math.max(nodeSet.present, count)]));
 }
