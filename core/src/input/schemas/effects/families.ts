@@ -143,3 +143,13 @@ export const changefeedGarbage: Family = (isWorse) =>
       'A stopped changefeed holds back garbage collection for this long, and old versions fill TiKV’s disks.',
     ),
   );
+
+export const lateGarbage: Family = (isWorse) =>
+  uncounted(
+    ['disk'],
+    isWorse,
+    tr('If garbage collection falls behind, old versions take disk space and slow the reads.'),
+  );
+
+export const diskCompression = (): Effect =>
+  uncounted(['disk', 'cpu'], never, tr('Stronger compression saves disk space, and costs CPU.'));

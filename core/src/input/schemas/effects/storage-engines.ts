@@ -90,10 +90,7 @@ function diskRows(): EffectRows {
       '**.max-background-* *.max-sub-compactions **.max-compactions',
       uncounted(['latency', 'cpu'], never, falls),
     ],
-    [
-      '**.*compression* **.zstd-dict-size',
-      uncounted(['disk', 'cpu'], never, tr('Stronger compression saves disk space, and costs CPU.')),
-    ],
+    ['**.*compression* **.zstd-dict-size', family.diskCompression()],
     [
       `**.*compaction* **.titan.* **.max-bytes-for-level-* **.dynamic-level-bytes **.num-levels **.target-file-size-base
       **.ttl raft-engine.purge-* raft-engine.enable-log-recycle`,

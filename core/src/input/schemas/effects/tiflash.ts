@@ -48,10 +48,9 @@ function queryRows(): EffectRows {
 }
 
 function storageRows(): EffectRows {
-  const compression = tr('Stronger compression saves disk space, and costs CPU.');
   const files = tr('It changes how TiFlash merges its files, which trades disk space against CPU.');
   return [
-    [inProfile('dt_compression_*'), uncounted(['disk', 'cpu'], never, compression)],
+    [inProfile('dt_compression_*'), family.diskCompression()],
     [inProfile('dt_read_*_only memory_tracker_fault_probability'), family.forDevelopers(on)],
     ['flash.random_fail_points', family.forDevelopers(always)],
     [

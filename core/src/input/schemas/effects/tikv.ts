@@ -198,7 +198,6 @@ function memoryRows(): EffectRows {
 }
 
 function backgroundRows(): EffectRows {
-  const garbage = tr('If garbage collection falls behind, old versions take disk space and slow the reads.');
   const backups = tr('It limits how fast a backup, a restore or an import runs.');
   const changefeeds = tr(
     'It changes how much CPU the changefeeds and stale reads take, and how far they lag.',
@@ -210,11 +209,11 @@ function backgroundRows(): EffectRows {
       'server.snap-* raftstore.snap-* raftstore.*snapshot* raftstore.region-worker-tick-interval',
       family.snapshots(never),
     ],
-    ['gc.max-write-bytes-per-sec', uncounted(['disk'], tighter, garbage)],
+    ['gc.max-write-bytes-per-sec', family.lateGarbage(tighter)],
     [
       `gc.** storage.gc-ratio-threshold storage.*ttl* raftstore.region-compact-* raftstore.periodic-full-compact-*
       raftstore.check-then-compact-* raftstore.compaction-filter-enabled raftstore.lock-cf-compact-*`,
-      uncounted(['disk'], never, garbage),
+      family.lateGarbage(never),
     ],
     [
       'storage.reserve-raft-space',

@@ -64,12 +64,11 @@ function memoryRows(): EffectRows {
 
 function diskRows(): EffectRows {
   const garbage = tr('Without garbage collection, old versions are never removed, and fill TiKV’s disks.');
-  const late = tr('If garbage collection falls behind, old versions take disk space and slow the reads.');
   const expiry = tr('It changes how fast expired rows are deleted, which frees disk space and takes CPU.');
   return [
     [ofTidb('gc_enable'), uncounted(['disk'], off, garbage)],
-    [ofTidb('gc_run_interval gc_max_wait_time'), uncounted(['disk'], higher, late)],
-    [ofTidb('gc_* advancer_check_point_lag_limit'), uncounted(['disk'], never, late)],
+    [ofTidb('gc_run_interval gc_max_wait_time'), family.lateGarbage(higher)],
+    [ofTidb('gc_* advancer_check_point_lag_limit'), family.lateGarbage(never)],
     [ofTidb('ttl_job_enable'), uncounted(['disk', 'cpu'], off, expiry)],
     [ofTidb('ttl_*'), uncounted(['disk', 'cpu'], never, expiry)],
     [ofTidb('general_log'), family.generalLog(on)],

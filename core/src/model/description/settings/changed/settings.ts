@@ -45,11 +45,13 @@ export function changedSettings(cluster: Cluster): ChangedValue[] {
       return [...inForce.values()].map((setting) => ({ setting, server }));
     });
     const alike = groupBy(stated, ({ setting }) => `${setting.key.key} ${valueText(setting.entry.value)}`);
+    const byHost = groupBy(servers, ({ host }) => host?.value);
     return [...alike.values()].flatMap(([first, ...others]) => {
       if (first === undefined) return [];
       const { key, entry } = first.setting;
       if (valueText(entry.value) === operatorDefaultOf(cluster, role, key.key)) return [];
-      const machine = machineOf(first.server, servers);
+      const { host } = first.server;
+      const machine = machineOf(first.server, (host && byHost.get(host.value)?.length) ?? 1);
       const value = againstDefault(first.setting, component, context.version, machine);
       return value ? { ...value, role, isOnAll: others.length + 1 === servers.length } : [];
     });
@@ -68,9 +70,8 @@ function uncountedSettings(config: ConfigMap): Setting[] {
   );
 }
 
-/** Returns a server's part of its machine. Whoever runs several stores on a machine is told to shrink their pools. */
-function machineOf({ host, resources }: Instance, servers: readonly Instance[]): DerivingMachine {
-  const sharing = host ? servers.filter((other) => other.host?.value === host.value).length : 1;
+/** Returns a server's part of a machine with `sharing` servers. Whoever runs several stores on a machine is told to shrink their pools. */
+function machineOf({ resources }: Instance, sharing: number): DerivingMachine {
   const partOf = (own: number | undefined, whole: number | undefined, least: number) =>
     Math.min(own ?? Infinity, (whole ?? own ?? least) / sharing);
   const { cpuCores, machineCores, memoryBytes, machineMemoryBytes } = resources;
