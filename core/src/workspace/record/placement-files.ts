@@ -8,6 +8,7 @@ import { message, tr } from '../../base/messages/message';
 import { LineIndex } from '../../base/text/tree/lines';
 import { absolute } from '../../base/text/tree/place';
 import type { Cluster } from '../../input/cluster/cluster';
+import { readOnlyCode } from '../../input/formats/sql/variable-findings';
 import { nameOf } from '../paths';
 import { byFileName, clustersFor, possibleOwners } from '../placement';
 import { areRivals, changesDump, namedRivalOf } from '../rival-rules';
@@ -115,7 +116,7 @@ function errorEntry(file: AnalysedFile): FileEntry[] {
 /** Names the first assignment that was not read. No mark rests on it, so it raises no doubt. */
 function skippedVariables(file: AnalysedFile): FileEntry[] {
   const { path, read } = file;
-  const skipped = read.findings.find(({ code }) => code.startsWith('variables/'));
+  const skipped = read.findings.find(({ code }) => code.startsWith('variables/') && code !== readOnlyCode);
   if (skipped === undefined) return [];
   return [{ path, use: 'used', reason: message(messages.skipped, { path, line: lineOf(skipped, file) }) }];
 }

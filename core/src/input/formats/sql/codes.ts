@@ -54,6 +54,7 @@ export const sqlCodeDescriptions: readonly Described[] = [
     severity: 'information',
     title: tr('A value that is known only when the statement runs'),
   },
+  { code: 'variables/read-only', severity: 'information', title: tr('A cluster that refuses all writes') },
   {
     code: 'variables/files-disagree',
     severity: 'warning',

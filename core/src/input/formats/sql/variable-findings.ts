@@ -1,6 +1,6 @@
 /**
  * Reports the `SET GLOBAL` statements that do not do what they say. They are warnings, because the cluster runs on with
- * the variable's former value. Source: pingcap/tidb, pkg/sessionctx/variable/variable.go, ValidateFromType.
+ * the variable's former value. It also reports the read-only modes. Source: pingcap/tidb, pkg/sessionctx/variable/variable.go, ValidateFromType.
  */
 
 import { editDistance } from '../../../base/collections/nearest-words';
@@ -9,6 +9,7 @@ import { type Finding, newFinding, replacement } from '../../../base/findings/fi
 import { nearest } from '../../../base/findings/nearest';
 import { message, tr } from '../../../base/messages/message';
 import { sourceOf } from '../../../base/text/tree/place';
+import { type Assignment, variableMeaning } from '../../cluster/variables';
 import {
   isSessionVariable,
   type SystemVariable,
@@ -30,6 +31,9 @@ const messages = {
   refused: tr('TiDB refuses this value, so {name} does not change. It takes {wanted}.'),
   unread: tr(
     'This value is known only when the statement runs, so the answers assume the default of {name}. Write the value itself to have it read.',
+  ),
+  readOnly: tr(
+    'While {name} is on, the whole cluster refuses the writes of applications. That is right for a standby or during a switchover. Otherwise, set it to OFF.',
   ),
   addScope: tr('Write GLOBAL before it'),
 };
@@ -76,6 +80,14 @@ export function unreadValueFinding({ form, at }: WrittenAssignment, variable?: S
   if (form !== 'computed' || variable === undefined || variable.isNoop) return [];
   const args = { name: variable.name };
   return [newFinding('variables/unread-value', 'information', at, messages.unread, { args })];
+}
+
+export const readOnlyCode = 'variables/read-only';
+
+/** Reports a read-only mode that a file leaves on. It is no warning, because a standby is read-only on purpose. */
+export function readOnlyFinding({ name, value, at }: Assignment): Finding[] {
+  const isOn = /^tidb_(?:super|restricted)_read_only$/.test(name) && variableMeaning(name, value) === 1;
+  return isOn ? [newFinding(readOnlyCode, 'information', at, messages.readOnly, { args: { name } })] : [];
 }
 
 /** Returns the variable that an unknown name is a slip of. Any other name may be undocumented, or of a newer release. */

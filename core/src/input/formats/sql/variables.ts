@@ -8,7 +8,7 @@ import type { Assignment } from '../../cluster/variables';
 import { type SystemVariable, systemVariable } from '../../schemas/variables/catalogue';
 import { globalAssignments, type WrittenAssignment } from './set-global';
 import type { Token } from './tokens';
-import { refusalOf, unreadValueFinding } from './variable-findings';
+import { readOnlyFinding, refusalOf, unreadValueFinding } from './variable-findings';
 
 export interface ReadVariables {
   /** The last assignment to each variable. */
@@ -38,7 +38,8 @@ export function readVariables(
     findings.push(...(refusal ? [refusal] : unreadValueFinding(written, variable)));
     if (!refusal) last.set(name, { name, value: shownValue(written, variable), path: block.path, at });
   }
-  return { assignments: [...last.values()], findings };
+  const assignments = [...last.values()];
+  return { assignments, findings: [...findings, ...assignments.flatMap(readOnlyFinding)] };
 }
 
 /** Returns the value, or `***` if it has a secret. No model needs such a value, and so no answer can print it. */

@@ -115,6 +115,7 @@ function latencyRows(): EffectRows {
 
 function serviceRows(): EffectRows {
   return [
+    // The answers name these despite `variables/read-only`, because no answer shows a finding of that severity.
     [
       ofTidb('*_read_only'),
       uncounted(['availability'], on, tr('While it is on, the cluster refuses the writes of applications.')),

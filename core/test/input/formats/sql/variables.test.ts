@@ -99,6 +99,18 @@ describe('SET GLOBAL', () => {
     });
 });
 
+describe('a read-only mode', () => {
+  for (const [text, count] of [
+    ['SET GLOBAL tidb_super_read_only = ON;', 1],
+    ['SET @@global.tidb_restricted_read_only = 1;', 1],
+    ['SET GLOBAL tidb_super_read_only = ON; SET GLOBAL tidb_super_read_only = OFF;', 0],
+    // TiDB accepts MySQL's variable, and ignores it.
+    ['SET GLOBAL super_read_only = ON;', 0],
+  ] as const)
+    it(`has ${count} findings after ${text}`, () =>
+      assert.equal(read(text).findings.filter(({ code }) => code === 'variables/read-only').length, count));
+});
+
 describe('the variables of a cluster', () => {
   const lifeTime = (path: string, value: string) => sql(path, `SET GLOBAL tidb_gc_life_time = ${value};`);
   const warningsOf = (...files: InputFile[]) => {
