@@ -3,6 +3,7 @@
 import { remembered } from '../../base/collections/remembered';
 import { type Language, tr, translate } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
+import { misplacedCount } from '../../generate/reshape/add';
 import { caveatsOf } from '../../generate/reshape/caveats';
 import { parseEdit } from '../../generate/reshape/cluster-edit';
 import { refusedEdit } from '../../generate/reshape/refused-edit';
@@ -58,7 +59,9 @@ export function withEdits(
   for (const text of edits) {
     if (!proposal.ok) break;
     const edit = parseEdit(text);
-    proposal = edit.ok ? withEdit(proposal.result, edit.result, language) : edit;
+    proposal = edit.ok
+      ? (misplacedCount(proposal.result, edit.result) ?? withEdit(proposal.result, edit.result, language))
+      : edit;
     if (!proposal.ok) return refused(messages.badEdit, refusedEdit(text, proposal.problem));
   }
   return proposal;

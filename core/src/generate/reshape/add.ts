@@ -10,6 +10,7 @@ import { componentNames, componentOf, instancesOf } from '../../model/sizing/com
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { descriptionOf } from '../../workspace/proposal/proposal';
 import { kubernetesSize } from '../what-if/sizes';
+import type { ClusterEdit } from './cluster-edit';
 import { type EditLocation, nodesIn, readPlace } from './locations';
 import { adding, chosenMachines, podZoneRefusal } from './machines';
 import { changed } from './steps';
@@ -19,8 +20,23 @@ const messages = {
   needsBucket: tr(
     'The first {name} needs the settings of an S3 bucket.<cli> The edit `tiflash-s3` writes them, and further nodes can then be added.</cli>',
   ),
+  countLast: tr(
+    'The count comes first, as in `add {number} {component}`. To create a zone with that name, write `zone={number}`.',
+  ),
   firstPods: tr('The manifests have no {name} that new Pods could copy. Write its section first.'),
 };
+
+/**
+ * Refuses `add tikv 3`, unless a zone has that name. It is for an edit that has just been typed, because a stored
+ * alternative may have created its zone in this way.
+ */
+export function misplacedCount(proposal: Proposal, edit: ClusterEdit) {
+  if (edit.kind !== 'add' || edit.place === undefined || !/^\d+$/.test(edit.place)) return undefined;
+  const place = readPlace(descriptionOf(proposal), edit.place);
+  return place.ok && nodesIn(descriptionOf(proposal), place.result).length > 0
+    ? undefined
+    : refused(messages.countLast, { number: edit.place, component: edit.component });
+}
 
 /** `shape` is the hardware of a component's first Pods. By default, they request the advised one. */
 export function add(

@@ -33,8 +33,7 @@ describe('edits of a topology', () => {
     ['add 3 tikv', 'z1:3 z2:3 z3:3', one, one],
     ['add tidb zone=z2', two, 'z1:1 z2:2 z3:1', one],
     ['ADD 2 TiKV zone = z4', `${two} z4:2`, one, one],
-    // Stored alternatives may create a zone in this way.
-    ['add tikv 4', '4:1 z1:2 z2:2 z3:2', one, one],
+    ['add tikv zone=4; add tikv 4', '4:2 z1:2 z2:2 z3:2', one, one],
     ['add 2 pd', two, one, 'z1:2 z2:2 z3:1'],
     ['remove zone=z3', 'z1:2 z2:2', 'z1:1 z2:1', 'z1:1 z2:1'],
     ['remove machine=10.0.1.1', 'z1:1 z2:2 z3:2', one, one],

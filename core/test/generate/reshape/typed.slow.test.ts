@@ -51,6 +51,7 @@ describe('a typed edit', () => {
     ['remove zone=z1 zone=z2 rack=r1', /unclear/],
     ['move zone=z1 rack=r1 zone=z2', /unclear/],
     ['place zone=z1 rack=r1 zone=z2', /unclear/],
+    ['add tikv 3', /`add 3 tikv`.*`zone=3`/],
     ['add tikv zone=z1 zone=z2', /only one zone/],
   ] as const)
     it(`refuses ${edit}`, () => assert.match(refusalOf(edit), problem));
