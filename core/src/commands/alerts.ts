@@ -53,7 +53,9 @@ export function alertsOn(workspace: Workspace, cluster: Cluster, options: Option
   const warnings = [
     ...new Set([
       ...outcome.conditions.flatMap(({ what, reason }) => (what !== 'limits' && reason) || []),
-      ...remarksOf(outcome).flatMap(({ id, text }) => (id === ignoredId ? text : [])),
+      ...remarksOf(outcome).flatMap(({ id, part, text }) =>
+        id === ignoredId && part === 'also' ? text : [],
+      ),
     ]),
     ...[...groupBy(omitted, ({ reason }) => reason)].map(([reason, alike]) =>
       render(message(noRule, { alerts: listOf(alike.map(({ alert }) => alert)), reason }), language),

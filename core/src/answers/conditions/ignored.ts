@@ -21,6 +21,8 @@ const messages = {
     name: tr('“{name}” in the scenario'),
   },
   doubted: tr('{key} on line {line} of the plan file may have a mistake.'),
+  change: tr('Change “{name}” to “{near}” on line {line} of the plan file, in `{key}`.'),
+  correct: tr('Correct `{key}` on line {line} of the plan file.'),
   but: tr('{headline}, but {value} is ignored'),
   alone: { ...tr('Cannot tell, because {value} is ignored'), short: tr('Ignores {value}') },
   more: tr('Further values are ignored too, {count} in all.<cli> `regionwise check` lists them.</cli>'),
@@ -28,6 +30,9 @@ const messages = {
 
 /** The id of the remarks on ignored values. */
 export const ignoredId = 'ignored-value';
+
+/** The id of the action that corrects the value which gives the headline. */
+export const correctionId = 'correct-value';
 
 /** The most values that an answer names. */
 const maxNamed = 3;
@@ -44,24 +49,50 @@ export function bearingValues(values: readonly IgnoredValue[], conditions: reado
   return { deciding, named: [...deciding, ...others] };
 }
 
-/** Returns the statements on the values that an answer with these conditions would have used. */
+/**
+ * Returns the statements on the values that an answer with these conditions would have used. `reason` is the value that
+ * gives the mark. If the headline says that it is ignored, its reason does not say so again.
+ */
 export function ignoredRemarks(
   values: readonly IgnoredValue[],
   conditions: readonly ConditionName[],
   reason?: IgnoredValue,
+  isInHeadline = true,
 ): Unrendered<Remark>[] {
   const { named } = bearingValues(values, conditions);
   const head = { id: ignoredId, part: 'also', rank: 'vital', status: 'unknown' } as const;
   return [
-    ...named.slice(0, maxNamed).map((value) => ({
-      ...head,
-      ...(value === reason && ({ part: 'reason', status: undefined } as const)),
-      topic: `files:${value.file}-${value.line}-${value.key}` as const,
-      text: sentencesOn(value),
-    })),
+    ...named.slice(0, maxNamed).flatMap((value) => {
+      const topic = `files:${value.file}-${value.line}-${value.key}` as const;
+      return value === reason
+        ? reasonRemarks(value, topic, isInHeadline)
+        : { ...head, topic, text: sentencesOn(value) };
+    }),
     ...(named.length > maxNamed
       ? [{ ...head, topic: 'files:more', text: message(messages.more, { count: named.length }) } as const]
       : []),
+  ];
+}
+
+/** Says what is wrong with a value, and how to correct it. An error has its action already, which is to run `check`. */
+function reasonRemarks(
+  value: IgnoredValue,
+  topic: Remark['topic'],
+  isInHeadline: boolean,
+): Unrendered<Remark>[] {
+  const { file, key, line, name = '', why, slip, isError } = value;
+  const reason = { id: ignoredId, topic, part: 'reason', rank: 'vital' } as const;
+  if (file === 'scenario' || isError) return [{ ...reason, text: sentencesOn(value) }];
+  const text = message(slip ? messages.change : messages.correct, {
+    key,
+    line,
+    name,
+    near: slip?.near ?? '',
+  });
+  const fact = slip?.fact ?? why;
+  return [
+    { ...reason, text: isInHeadline ? withFullStop(fact) : sentencesOn({ ...value, why: fact }) },
+    { id: correctionId, topic, part: 'todo', rank: 'vital', text },
   ];
 }
 
@@ -103,14 +134,17 @@ function withDoubtAbout(outcome: Unrendered<AnswerOutcome>, first: IgnoredValue)
   );
 }
 
-/** The message of a finding may lack its full stop. */
 function sentencesOn({ file, key, line, why, use }: IgnoredValue): Message {
-  const cause = localized((language) => {
+  return paragraph([
+    message(use === 'doubted' ? messages.doubted : messages[file].sentence, { key, line }),
+    withFullStop(why),
+  ]);
+}
+
+/** The message of a finding may lack its full stop. */
+function withFullStop(why: Message): Message {
+  return localized((language) => {
     const text = render(why, language);
     return /[.?!。？！]$/.test(text) ? text : text + punctuation(language).stop;
   });
-  return paragraph([
-    message(use === 'doubted' ? messages.doubted : messages[file].sentence, { key, line }),
-    cause,
-  ]);
 }

@@ -4,6 +4,7 @@ import { message, tr } from '../../base/messages/message';
 import { printWait } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
+import { intendedLink } from '../../model/network/link-names';
 import type { Network } from '../../model/network/network';
 import {
   type Assumption,
@@ -27,6 +28,11 @@ const messages = {
   zone: [
     tr('A round trip between zones is assumed to take {time}.'),
     tr('Measure it with ping, and set `network.links`.'),
+  ],
+  ignored: [
+    tr(
+      'The round trip between {one} and {other} is assumed to take {time}, because its entry in `network.links` is ignored.',
+    ),
   ],
   host: [
     tr('A round trip between two machines is assumed to take {time}.'),
@@ -61,14 +67,19 @@ function tooFewServers(described: Description, network: Network): Trouble | unde
 }
 
 /** Returns the longest assumed round trip, because that one carries most of the waits. */
-function assumedRoundTrip({ sites, links }: Network): Assumption[] {
+function assumedRoundTrip(network: Network): Assumption[] {
+  const { sites, links } = network;
   const distances = sites.all.length > 1 ? links.all() : sites.all.map((site) => links.distance(site, site));
-  return distances
+  const [longest] = distances
     .filter(({ isAssumed }) => isAssumed)
-    .sort((a, b) => b.roundTripMs.mid - a.roundTripMs.mid)
-    .slice(0, 1)
-    .map(({ level, roundTripMs }) => ({
-      sources: [`network.${level}`],
-      shown: shownAssumption('links:round-trip', messages[level], { time: printWait(roundTripMs.mid) }),
-    }));
+    .sort((a, b) => b.roundTripMs.mid - a.roundTripMs.mid);
+  if (longest === undefined) return [];
+  // Whoever has given this round trip need not measure it again.
+  const meant = links.unused
+    .flatMap((unused) => (unused.entry.roundTrip && intendedLink(network, unused)) ?? [])
+    .find(({ isAssumed, level }) => isAssumed && level === longest.level);
+  const [one = '', other = ''] = meant?.between ?? [];
+  const args = { one, other, time: printWait(longest.roundTripMs.mid) };
+  const shown = shownAssumption('links:round-trip', messages[meant ? 'ignored' : longest.level], args);
+  return [{ sources: [`network.${longest.level}`], shown }];
 }

@@ -98,7 +98,11 @@ export function networkAnswer(described: Description, down: readonly FailedDomai
         bandwidth: link.bandwidth ?? null,
         use: serves ? (use ?? null) : null,
       })),
-    notes: remarks.textsOf('notes'),
+    // A screen names the unused entries among the ignored values.
+    notes: [
+      ...network.links.unused.map((unused) => unusedEntryMessage(network, unused)),
+      ...remarks.textsOf('notes'),
+    ],
     ...remarks.field,
     assumptions: [
       ...networkAssumptionsOf(serves ? network : described.network),
@@ -112,7 +116,7 @@ export function networkAnswer(described: Description, down: readonly FailedDomai
 function networkRemarks(described: Description, network: Network, serves: boolean) {
   const { nodes } = described;
   const overload = serves && network === described.network && besideOverload(described);
-  const { sites, links, leaders, application } = network;
+  const { sites, leaders, application } = network;
   const siteCount = sites.all.length;
   const leading = leaders.filter(({ share }) => share > 0).map(({ site }) => site.name);
   const ofLeaders = message(leading.length > 2 ? messages.leadersAnywhere : messages.leaders, {
@@ -129,7 +133,6 @@ function networkRemarks(described: Description, network: Network, serves: boolea
     { id: 'leaders', topic: 'leaders', part: 'reason', rank: 'main', keys: [], texts: [serves && siteCount > 1 && ofLeaders] },
     { id: 'read-hops', topic: 'waits:read', part: 'why', rank: 'main', keys: [], texts: [serves && message(messages.readHops, roundTripsOf('read', network))] },
     { id: 'write-hops', topic: 'waits:write', part: 'why', rank: 'main', keys: [], texts: [serves && message(messages.writeHops, roundTripsOf('write', network))] },
-    { id: 'unused-link', topic: 'links:unused', part: 'todo', rank: 'vital', keys: ['notes'], texts: links.unused.map((unused) => unusedEntryMessage(network, unused)) },
     { id: 'close-reads', topic: 'waits:replicas', part: 'also', rank: 'main', keys: ['notes'], texts: serves ? closeReadsProblem(network) : [] },
     { id: 'outranked', topic: 'waits:mode', part: 'assumed', rank: 'main', keys: ['notes'], texts: outranked },
     { id: 'few-servers', topic: 'load', part: 'todo', rank: 'vital', keys: ['notes'], texts: [overload && paragraph([overload.sentence, message(messages.addServers)])] },

@@ -253,7 +253,7 @@ export function* comparingVersions(
   const [reason] = isDoubted ? bearingValues(ignored, comparedConditions).deciding : [];
   const reasons = verdict.remarks.filter(({ id }) => reason === undefined || id !== 'mark');
   const ofIgnored = rendered<readonly Remark[]>(
-    ignoredRemarks(ignored, comparedConditions, reason),
+    ignoredRemarks(ignored, comparedConditions, reason, false),
     language,
   );
   const demand = today.ok ? describeCluster(today.result.cluster, today.result.plan).demand : undefined;

@@ -16,6 +16,7 @@ export const noLinks = tr(
 
 const messages = {
   form: tr('Name the two ends of the link, as in `{example}`.'),
+  noSite: tr('The cluster has no site “{name}”.'),
   near: tr('The cluster has no site “{name}”. Did you mean “{near}”?'),
   unknown: tr('The cluster has no site “{name}”. Its sites are {names}.'),
   unnamed: tr('No file gives the names of the zones. List them under `sites` in the plan file.'),
@@ -54,7 +55,8 @@ export function unusedZoneOf({ sites, facts }: Network) {
   if (name === undefined || sites.all.length < 2) return undefined;
   const named = endNamed(sites.all, name).sites;
   if (named.length === 0 && facts.hasUnnamedZones) return { at, why: message(messages.unnamed) };
-  if (named.length === 0) return { at, name, why: unknownEndMessage(sites.all, name) };
+  if (named.length === 0)
+    return { at, name, why: unknownEndMessage(sites.all, name), slip: slipOfEnd(sites.all, name) };
   const servers = facts.nodes.filter(({ role }) => role === 'tidb');
   return servers.length === 0 || servers.some((node) => sites.of(node).some((site) => named.includes(site)))
     ? undefined
@@ -66,6 +68,28 @@ export function unknownEndMessage(sites: readonly Site[], name: string, other?: 
   if (sites.length < 2) return message(noLinks);
   const near = intendedEnd(sites, name, other);
   return near === undefined ? listingSites(sites, name) : message(messages.near, { name, near });
+}
+
+/** Returns the site that an unknown name is a slip for, and the sentence that there is no such site. */
+function slipOfEnd(sites: readonly Site[], name: string, other?: string) {
+  const near = sites.length < 2 ? undefined : intendedEnd(sites, name, other);
+  return near === undefined ? undefined : { near, fact: message(messages.noSite, { name }) };
+}
+
+/** Returns the slip in the first unknown end of an entry of `network.links`. */
+export function slipOfEntry(sites: readonly Site[], { entry, unknown: [end], reason }: UnusedEntry) {
+  const other = entry.between.find((one) => one !== end);
+  return end && reason === 'unknown' ? slipOfEnd(sites, end.value, other?.value) : undefined;
+}
+
+/** Returns the link that an unused entry was probably meant for. */
+export function intendedLink({ sites: { all }, links }: Network, { entry }: UnusedEntry): Link | undefined {
+  const written = entry.between.map(({ value }) => value);
+  const [one, other, third] = (intendedEnds(all, entry) ?? written).map((name, index) => {
+    const end = endNamed(all, name);
+    return end.sites.length > 0 ? end : endNamed(all, intendedEnd(all, name, written[1 - index]) ?? name);
+  });
+  return one?.sites.length && other?.sites.length && !third ? links.between(one, other) : undefined;
 }
 
 function listingSites(sites: readonly Site[], name: string): Message {

@@ -118,7 +118,10 @@ function changeStatements(result: ChangeResult): Statement[] {
       { id: 'assumed-data', topic: 'data', part: 'assumed' },
       timeAssumes && assumedDataNote(timeAssumes),
     ),
-    ...remarksOf(outcome).filter(({ topic }) => topic.startsWith('files:')),
+    // The actions are the steps of the change, so the correction of a file follows its reason.
+    ...remarksOf(outcome)
+      .filter(({ topic }) => topic.startsWith('files:'))
+      .map((one) => (one.part === 'todo' ? { ...one, part: 'reason' as const } : one)),
     ...statementsOf({ id: 'assumes', topic: 'cause:assumed', part: 'assumed' }, outcome.assumes),
     ...figureDayStatements(result),
   ];

@@ -153,7 +153,10 @@ export function summaryOf(result: Answer, options: SummaryOptions, listed: Liste
           !fixesErrors &&
           message(errors === 1 ? messages.error : messages.errors, { count: errors }),
       ),
-      ...remarksOf(outcome).filter(({ id }) => id !== outageId),
+      // Under another title, such as *If this happens*, the correction of a file would be misread.
+      ...remarksOf(outcome)
+        .filter(({ id }) => id !== outageId)
+        .map((one) => (parts.todoTitle && isStep(one) ? { ...one, part: 'reason' as const } : one)),
       ...figureDayStatements(result),
       ...uncountedStatements(uncounted),
     ),

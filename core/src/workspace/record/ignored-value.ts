@@ -15,6 +15,8 @@ export interface IgnoredValue {
   readonly why: Message;
   /** The name that fits nothing, if that is the fault. */
   readonly name?: string | undefined;
+  /** Set if `name` is a slip for `near`. `fact` is `why` without that suggestion. */
+  readonly slip?: { readonly near: string; readonly fact: Message } | undefined;
   /** The group of conditions that depend on it. The default is that of its key. */
   readonly decides?: Decided;
   /** True if `check` has an error for it. No answer is then calm, so each one names the value. */

@@ -18,6 +18,8 @@ const messages = {
   table: tr('No placement policy names the table “{name}”. Did you mean “{near}”?'),
   samePath: tr('An earlier entry already describes the disk {name}. Remove one of them.'),
   nearPath: tr('No TiKV keeps its data on “{name}”, so the first disk counts. Did you mean “{near}”?'),
+  unusedPath: tr('No TiKV keeps its data on “{name}”, so the first disk counts.'),
+  noLevel: tr('The cluster has no level “{name}”.'),
   noPath: tr(
     'None of these disks holds TiKV’s directory {directory}, so the first one counts. Correct their `path`.',
   ),
@@ -89,7 +91,9 @@ function diskSlips({ instances }: Cluster, { hardware, hosts }: Plan): Slip[] {
     // A slip in the first disk's path changes nothing, and numbered disks all look alike.
     const [slip] = paths.slice(1).flatMap(({ value: name, at }) => {
       const near = isUsed(name) ? undefined : mounts.find((mount) => isMistyped(name, mount));
-      return near ? { ...head, at, name, near, why: message(messages.nearPath, { name, near }) } : [];
+      if (near === undefined) return [];
+      const why = message(messages.nearPath, { name, near });
+      return { ...head, at, name, near, why, slip: { near, fact: message(messages.unusedPath, { name }) } };
     });
     const why = message(messages.noPath, { directory });
     return [...repeated, slip ?? { ...head, at: paths[0]?.at, use: 'doubted', why }];
@@ -115,6 +119,7 @@ function labelKeySlips({ replication }: Cluster, { hosts }: Plan): Slip[] {
           name,
           near,
           why: message(messages.label, { name, near }),
+          slip: { near, fact: message(messages.noLevel, { name }) },
         },
       ];
     }),

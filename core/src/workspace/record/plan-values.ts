@@ -11,7 +11,7 @@ import { labelSlipsOf } from '../../input/cluster/slips/find';
 import type { Plan } from '../../input/formats/plan/plan';
 import { unknownRebuiltLevel, unknownSurvivedLevel } from '../../input/formats/schema/intended-word';
 import { describeCluster } from '../../model/description/describe';
-import { unusedEntryMessage, unusedZoneOf } from '../../model/network/link-names';
+import { slipOfEntry, unusedEntryMessage, unusedZoneOf } from '../../model/network/link-names';
 import type { Workspace } from '../workspace';
 import type { IgnoredValue, PlacedValue } from './ignored-value';
 import { planSlips } from './plan-slips';
@@ -69,6 +69,7 @@ export function ignoredByNetwork(cluster: Cluster, plan: Plan): PlacedValue[] {
         at: unused.entry.at,
         why: unusedEntryMessage(network, unused),
         name: unused.unknown[0]?.value,
+        slip: slipOfEntry(network.sites.all, unused),
         decides: unused.entry.bandwidth ? 'links' : 'latency',
       }),
     ),

@@ -1,6 +1,7 @@
 /** Lists everything that `compare` says in words. The reason and the notes on the edits are remarks of its result. */
 
 import { shellWord } from '../../../answers/actions/shell';
+import { correctionId } from '../../../answers/conditions/ignored';
 import { formatIn, type Language, message, type Template, tr } from '../../../base/messages/message';
 import { listOf, paragraph } from '../../../base/messages/punctuation';
 import type { ComparedOption, CompareResult } from '../../../model/results/proposal/compare-result';
@@ -91,7 +92,8 @@ export function compareStatements(
     ...write,
     ...remarks.filter(isFileStep),
     ...plan,
-    ...(isFailed ? [] : settle),
+    // The correction of an ignored value settles the doubt.
+    ...(isFailed || remarks.some(({ id }) => id === correctionId) ? [] : settle),
     ...assumed('round-trip', 'vital', roundTrip),
     ...assumed('waits', 'detail', measure),
     ...assumed(
