@@ -10,7 +10,9 @@ export async function inCopyOf<Result>(
   { generate = {} }: Pick<Case, 'generate'>,
   work: (cwd: string) => Promise<Result>,
 ): Promise<Result> {
-  const cwd = realpathSync(mkdtempSync(join(tmpdir(), 'regionwise-case-')));
+  const temporary = realpathSync(mkdtempSync(join(tmpdir(), 'regionwise-case-')));
+  // An answer may name the current folder, so its name must not be random.
+  const cwd = join(temporary, basename(folder));
   try {
     const isInput = (path: string) => ![caseFile, screensFile].includes(basename(path));
     cpSync(folder, cwd, { recursive: true, filter: isInput });
@@ -20,6 +22,6 @@ export async function inCopyOf<Result>(
     }
     return await work(cwd);
   } finally {
-    rmSync(cwd, { recursive: true, force: true });
+    rmSync(temporary, { recursive: true, force: true });
   }
 }

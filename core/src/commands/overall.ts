@@ -18,7 +18,13 @@ import { namedAsBase } from '../check/base-only';
 import { errorsFirst } from '../check/errors-first';
 import type { Cluster } from '../input/cluster/cluster';
 import type { Description } from '../model/description/describe';
-import { type AnswerOutcome, type Headline, headlineOf, markOf } from '../model/results/outcome';
+import {
+  type AnswerOutcome,
+  type ConditionName,
+  type Headline,
+  headlineOf,
+  markOf,
+} from '../model/results/outcome';
 import type { ObjectiveVerdict, OverallVerdict } from '../model/results/report';
 import { isWorse, trouble, verdictOf } from '../model/results/verdict';
 import { missedOnSameLine } from '../rules/judged-objectives';
@@ -28,6 +34,7 @@ import type { Workspace } from '../workspace/workspace';
 const messages = {
   error: { ...tr('The files have 1 error'), short: tr('1 error to fix first') },
   errors: { ...tr('The files have {count} errors'), short: tr('{count} errors to fix first') },
+  unusable: tr('The files cannot be used'),
   withGoal: tr('{said}. The goal is {goal}'),
   byEstimate: {
     ...tr('By an estimate, capacity runs short. {why}'),
@@ -60,12 +67,7 @@ export function overallVerdict(
   language: Language,
 ): OverallVerdict {
   const survival = errorsFirst(parts.survival, cluster, workspace, language, {
-    further: [
-      // The lenses, the report and a comparison show the waits beside this verdict.
-      'waits',
-      ...(parts.capacity ? (['nodes'] as const) : []),
-      ...parts.objectives.map(({ key }) => `objectives.${key}` as const),
-    ],
+    further: furtherConditions(parts),
   });
   const errorCount = clusterErrors(cluster, workspace).length;
   const isRead = unreadFiles(cluster, workspace).length === 0;
@@ -103,6 +105,22 @@ export function overallVerdict(
     ...(guess && { guess }),
     topic,
   };
+}
+
+/** Returns the verdict on a cluster whose files cannot be used. What was not read proves no failure. */
+export function unusableVerdict(language: Language): OverallVerdict {
+  const headline = rendered<Headline>(headlineOf('unknown', message(messages.unusable)), language);
+  return { ...headline, decidedBy: 'files', topic: 'findings' };
+}
+
+/** Returns the conditions that the overall verdict covers besides those of survival. */
+export function furtherConditions({ capacity, objectives }: VerdictParts): ConditionName[] {
+  return [
+    // The lenses, the report and a comparison show the waits beside this verdict.
+    'waits',
+    ...(capacity ? (['nodes'] as const) : []),
+    ...objectives.map(({ key }) => `objectives.${key}` as const),
+  ];
 }
 
 /**

@@ -45,12 +45,22 @@ export interface ReportOptions {
   readonly about?: string;
   /** An overview that has been worked out. The report then has exactly its clusters. */
   readonly overview?: OverviewResult;
+  /** An overview that has been worked out, for the first page of a report that chooses its clusters itself. */
+  readonly firstPage?: OverviewResult | undefined;
 }
 
 /** Returns the data of a saved report: the findings of the files, and the answers and remedies for each cluster. */
-export function report(checked: Analysis, options: ReportOptions, onStep?: OnStep): ReportData {
+export function report(
+  checked: Analysis,
+  { firstPage, ...options }: ReportOptions,
+  onStep?: OnStep,
+): ReportData {
   const analysis = agedTo(checked, checked.today);
-  const data = toEnd(addingOverview(toEnd(reporting(analysis, options), onStep), analysis));
+  const sections = toEnd(reporting(analysis, options), onStep);
+  const data =
+    firstPage && sections.clusters.length > 1
+      ? { ...sections, overview: firstPage }
+      : toEnd(addingOverview(sections, analysis));
   const { language, today } = analysis;
   const clusters = data.clusters.map((section) => {
     const cluster = analysis.clusters.find(
@@ -81,7 +91,7 @@ export function* addingOverview(data: ReportData, analysis: Analysis): Steps<Rep
 /** Runs `report` as a generator that yields every few milliseconds. An editor asks for the slow remedies later. */
 export function* reporting(
   checked: Analysis,
-  { about, overview, ...options }: ReportOptions,
+  { about, overview, ...options }: Omit<ReportOptions, 'firstPage'>,
 ): Generator<unknown, ReportData> {
   // The findings stay those of the figures, while the answers use the amounts that are expected today.
   const analysis = agedTo(checked, checked.today);

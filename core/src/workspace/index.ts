@@ -19,7 +19,7 @@ export {
   mayConcernCluster,
 } from './neighbours';
 export { isKustomizeInput } from './overlays';
-export { isSameName, nameOf, relativePath, resolvePath, sameFolder } from './paths';
+export { isSameName, nameOf, relativePath, resolvePath, sameFolder, withSlashes } from './paths';
 export { planPath } from './plans';
 export type { OpenedCluster } from './proposal/proposal';
 export { differenceIn, type Proposal, proposalOf } from './proposal/proposal';

@@ -1,12 +1,19 @@
 import { strict as assert } from 'node:assert';
-import { compare, type InputFile, maintenance, network, simulate, survive } from '#core/index';
+import { overviewFor } from '#core/commands';
+import { compare, type InputFile, maintenance, network, overview, simulate, survive } from '#core/index';
 import { configComponents, configKeys } from '#core/input/schemas/config/catalogue';
 import { effectRows, ratedEffect } from '#core/input/schemas/effects/table';
 import { schemaOf, schemaRow } from '#core/input/schemas/operator/schema';
 import { global, resourceControl } from '#core/input/schemas/tiup/map-sections';
 import { serverSections } from '#core/input/schemas/tiup/topology';
 import { systemVariables } from '#core/input/schemas/variables/catalogue';
-import { composeScreen, surviveSummary } from '#core/present';
+import {
+  allClustersSummary,
+  composeScreen,
+  oneClusterSummary,
+  overviewSummary,
+  surviveSummary,
+} from '#core/present';
 import { catalogue } from '#core/rules/catalogue';
 import { lostStore, planOf, type Settings, sqlOf, topologyOf, usualFacts } from '../answers/facts/cluster';
 import { resultOf } from '../commands/standings/imports';
@@ -117,6 +124,7 @@ describe('a stated value that no model counts', () => {
     ['variable tidb_mem_quota_query', 2 ** 29, 'size', 'listed'],
     ['variable tidb_enable_async_commit', 'off', 'network', 'worse'],
     ['variable tidb_enable_async_commit', 1, 'network', 'silent'],
+    ['variable tidb_super_read_only', 'ON', 'survive', 'worse'],
     ['variable time_zone', 'UTC', 'size', 'silent'],
     ['variable sync_binlog', 0, 'size', 'silent'],
     ['variable tidb_of_a_later_release', 7, 'survive', 'listed'],
@@ -155,6 +163,36 @@ describe('a stated value that no model counts', () => {
     assert.match(harmful.texts[0] ?? '', /prevote` is false instead of true.*`capture-session-ttl`/);
     assert.doesNotMatch(harmful.texts[0] ?? '', /graceful/);
   });
+});
+
+describe('an overview', () => {
+  const options = { language: 'en' } as const;
+  const inFolder = (folder: string, settings: Settings) =>
+    filesWith(settings).map(({ path, text }) => ({ path: `${folder}/${path}`, text }));
+  for (const [name, value] of [
+    ['variable tidb_super_read_only', 'ON'],
+    ['tikv raftstore.store-pool-size', 1],
+    // It bears on both `survive` and `size`.
+    ['pd quota-backend-bytes', '1GiB'],
+  ] as const)
+    it(`names ${name} = ${value} once on each of its screens, and keeps its mark`, () => {
+      const files = filesWith({ [name]: value });
+      const { result, only } = resultOf(overviewFor(files, {}, { showsOnly: true }));
+      assert.ok(only);
+      const both = resultOf(overview([...inFolder('one', { [name]: value }), ...inFolder('other', {})]));
+      const ofCommands = [commands.survive, commands.size].flatMap((ask) => ask(files).uncounted ?? []);
+      assert.deepEqual(result.clusters[0]?.uncounted, ofCommands.slice(0, 1));
+      assert.deepEqual(result.outcome, resultOf(overview(filesWith({}))).outcome);
+      for (const summary of [
+        oneClusterSummary(result, only, options),
+        overviewSummary(only, 'en'),
+        allClustersSummary(both, options),
+      ]) {
+        const { assumed, todo } = composeScreen(summary, 'en', 'first');
+        const naming = [...assumed, ...todo].filter(({ text }) => text.includes(name.split(' ')[1] ?? ''));
+        assert.equal(naming.length, 1);
+      }
+    });
 });
 
 describe('the fields of a manifest', () => {

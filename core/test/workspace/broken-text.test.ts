@@ -31,7 +31,7 @@ describe('a file whose text is broken', () => {
     ],
     ['no known format', 'servers: [a, b\n', unclosed(1)],
     ['nothing', '', /^a\.yaml is empty/],
-    ['only comments', '# To do\n---\n\n', /^a\.yaml is empty/],
+    ['only comments', '# To do\n---\n\n', /^a\.yaml has only comments/],
   ] as const;
   for (const [name, text, expected] of rows)
     for (const [command, ask] of Object.entries(commands))

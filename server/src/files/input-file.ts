@@ -22,6 +22,7 @@ export const maxDumpBytes = 64 * mebibyte;
 export const fileMessages = {
   unreadable: tr('{path}: cannot be read ({reason})'),
   folder: tr('{path}: cannot be read, because it is a folder'),
+  link: tr('{path} is a link that leads to no file'),
   tooLarge: tr('{path}: {size} MiB is more than the {limit} MiB that an input file may have'),
 };
 

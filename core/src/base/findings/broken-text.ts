@@ -18,6 +18,9 @@ interface InputFile {
 const messages = {
   syntax: tr('{path}, line {line}: {problem} Correct this first.'),
   empty: tr('{path} is empty. Write a topology into it.<cli> `regionwise new` can make one.</cli>'),
+  comments: tr(
+    '{path} has only comments. Write a topology into it.<cli> `regionwise new` can make one.</cli>',
+  ),
   emptyInput: tr('Standard input is empty. Check that the command before the pipe prints something.'),
 };
 
@@ -52,8 +55,8 @@ export function isEmptyYaml(text: string): boolean {
 /** Returns a message that names the first file with only comments and white space, or undefined if there is none. */
 export function emptyRefusal(files: readonly InputFile[]): Message | undefined {
   const empty = files.find(({ parsed }) => isEmptyYaml(parsed.text));
-  return (
-    empty &&
-    message(empty.path.endsWith('<stdin>') ? messages.emptyInput : messages.empty, { path: empty.path })
-  );
+  if (empty === undefined) return undefined;
+  const { path, parsed } = empty;
+  if (parsed.text.includes('#')) return message(messages.comments, { path });
+  return message(path.endsWith('<stdin>') ? messages.emptyInput : messages.empty, { path });
 }

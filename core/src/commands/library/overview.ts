@@ -12,13 +12,13 @@ import type { Outcome, OverviewOptions } from './types';
 export function overviewFor(
   files: readonly InputFile[],
   options: OverviewOptions,
-  showsOnly = false,
+  forScreen: { readonly showsOnly?: boolean; readonly workingFolder?: string } = {},
 ): Outcome<Overview> {
   const answer = call('overview', [files], options, ({ onStep, ...validOptions }) =>
     withPasted<Overview & Pick<OverviewResult, 'warnings'>>(
       files,
       { ...validOptions, isAboutFailures: true },
-      (preparedFiles) => toEnd(overviewing(preparedFiles, { ...validOptions, showsOnly }), onStep),
+      (preparedFiles) => toEnd(overviewing(preparedFiles, { ...validOptions, ...forScreen }), onStep),
     ),
   );
   if (!answer.ok) return answer;

@@ -1,6 +1,7 @@
 /** Asks the commands about one cluster, for its report and for its row among all clusters. */
 
 import { figureDaysOf } from '../../answers/conditions/figure-days';
+import { bearingValues, ignoredRemarks } from '../../answers/conditions/ignored';
 import { restartSteps } from '../../answers/judge/outage-first';
 import { timingCrash } from '../../answers/simulate/crash-times';
 import { provenOf } from '../../answers/size/schedule/expected';
@@ -16,13 +17,17 @@ import { withErrors } from '../../check/errors-first';
 import type { Cluster } from '../../input/cluster/cluster';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { NextStep } from '../../model/results/next-step';
+import type { ConditionName } from '../../model/results/outcome';
+import type { OverallVerdict } from '../../model/results/overview/overall-verdict';
 import type { ClusterAnswers, UsualDowntime } from '../../model/results/report';
 import type { SurviveResult } from '../../model/results/results';
+import type { Remark } from '../../model/results/statements/remark';
 import { levelsOf } from '../../present/summaries/survive';
 import { survivedLevel } from '../../present/summaries/survive/key-figures';
+import { ignoredValues } from '../../workspace/record/plan-values';
 import { unreadFiles } from '../../workspace/record/record';
 import { unanswerable } from '../../workspace/unanswerable';
-import { judgingParts, overallVerdict } from '../overall';
+import { furtherConditions, judgingParts, overallVerdict } from '../overall';
 import { quickRemedies, sizeDescribed, sizingForPage } from '../size';
 
 /**
@@ -60,10 +65,14 @@ export function* answering(
   const hasValidFiles = survive.errors === undefined && unreadFiles(cluster, analysis).length === 0;
   // The objectives are not shown for faulty files, so they need no simulation then.
   const parts = yield* judgingParts(described, hasValidFiles ? 'simulation' : 'sample', analysis, size);
+  const overall = overallVerdict(parts, cluster, analysis, language);
+  const conditions = [survive, size].flatMap(({ outcome }) => outcome.conditions.map(({ what }) => what));
+  const ignored = ignoredIn(cluster, analysis, [...conditions, ...furtherConditions(parts)], overall);
   const verdicts = {
     size: withErrors(size, cluster, analysis, language),
     survive,
-    overall: overallVerdict(parts, cluster, analysis, language),
+    overall,
+    ...(ignored.length > 0 && { ignored }),
     ...(hasValidFiles && parts.objectives.length > 0 && { objectives: parts.objectives }),
   };
   if (shown === 'row') return verdicts;
@@ -78,6 +87,20 @@ export function* answering(
     ...(restart && { restart }),
     ...(why?.ok && { why: why.result }),
   };
+}
+
+/** Returns the statements on the ignored values that bear on these conditions. One of them may explain the verdict. */
+function ignoredIn(
+  cluster: Cluster,
+  analysis: Analysis,
+  conditions: readonly ConditionName[],
+  { status, decidedBy }: OverallVerdict,
+): readonly Remark[] {
+  const values = ignoredValues(cluster, analysis);
+  const isDoubted =
+    status === 'unknown' && decidedBy === 'files' && unreadFiles(cluster, analysis).length === 0;
+  const [reason] = isDoubted ? bearingValues(values, conditions).deciding : [];
+  return rendered<readonly Remark[]>(ignoredRemarks(values, conditions, reason), analysis.language);
 }
 
 /** Simulates the first minutes of the largest loss that the cluster survives, so that the figure is that of `simulate`. */

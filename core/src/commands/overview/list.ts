@@ -23,7 +23,7 @@ import { planPath } from '../../workspace/plans';
 import { unreadFindings } from '../../workspace/record/findings';
 import { isFoundTemplate } from '../../workspace/tree/scopes';
 import { unreadTopologyProblem } from '../../workspace/unread';
-import { namesOf } from './names';
+import { labelledByFolder, namesOf } from './names';
 
 const messages = {
   none: tr(
@@ -43,6 +43,8 @@ export interface ListOptions extends Pick<AnalysisOptions, 'language' | 'cluster
   readonly keepsFigures?: boolean | undefined;
   /** The name or path of the only cluster to list. */
   readonly cluster?: string | undefined;
+  /** The absolute path, with `/`, of the folder at which relative paths begin. It names a cluster in that folder. */
+  readonly workingFolder?: string | undefined;
 }
 
 /** A cluster whose row can be worked out. */
@@ -57,7 +59,7 @@ export interface ListedCluster extends ClusterNames {
 
 /** Returns the clusters in the order of their paths. Refuses files without a cluster, or with too many. */
 export function listClusters(files: readonly InputFile[], options: ListOptions): Result<ListedCluster[]> {
-  const { today, cluster: wanted, keepsFigures = false, ...rest } = options;
+  const { today, cluster: wanted, keepsFigures = false, workingFolder, ...rest } = options;
   const read = analyse(files, {
     ...rest,
     ...(today !== undefined && { today }),
@@ -65,7 +67,7 @@ export function listClusters(files: readonly InputFile[], options: ListOptions):
     keepsFoldersApart: false,
     keepsFigures,
   });
-  const all = clustersIn(read);
+  const all = labelledByFolder(clustersIn(read), workingFolder);
   if (all.length === 0) return { ok: false, problem: whyNone(read) };
   const chosen = all.filter(
     ({ name, label, path, cluster }) =>
@@ -107,10 +109,12 @@ function deployedClusters(analysis: Analysis): Found[] {
   });
 }
 
-/** Returns the files that look like a topology or a manifest, but are too damaged to give a cluster. */
+/** Returns the files that look like a topology or a manifest, but cannot be opened or are too damaged to give a cluster. */
 function unreadTopologies(analysis: Analysis): Found[] {
   return analysis.files.flatMap((file) => {
-    const { path, read, companion } = file;
+    const { path, read, companion, unreadable } = file;
+    if (unreadable && isMeantAsTopology(path, analysis))
+      return { cluster: undefined, problem: unreadable, path };
     if (companion || read.clusters.length > 0 || isFoundTemplate(file)) return [];
     const isMeant = (read.kind === 'none' || holdsClusters(read.kind)) && isMeantAsTopology(path, analysis);
     if (!isMeant && (!holdsClusters(read.kind) || read.kind === 'tiup-scale-out')) return [];

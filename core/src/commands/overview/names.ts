@@ -3,8 +3,9 @@
 import { groupBy } from '../../base/collections/maps';
 import type { Cluster } from '../../input/cluster/cluster';
 import { clusterId } from '../../input/cluster/cluster-id';
+import { topologyName } from '../../input/formats/tiup/topology';
 import type { ClusterNames, ClusterOverview } from '../../model/results/overview/overview-result';
-import { commonFolder, folderOf } from '../../workspace/paths';
+import { commonFolder, folderOf, resolvePath } from '../../workspace/paths';
 import type { Workspace } from '../../workspace/workspace';
 
 interface Found {
@@ -41,6 +42,24 @@ export function namesOf<One extends Found>(
     id,
     input: [one.cluster ? pathToName(one.path) : one.path, ...(sharesFile ? ['--cluster', id] : [])],
   }));
+}
+
+/**
+ * Labels `topology.yaml` by its folder, like every other one, if its relative path does not show that folder. Its `name`
+ * stays what the other commands take.
+ */
+export function labelledByFolder<One extends Found & ClusterNames>(
+  named: readonly One[],
+  workingFolder: string | undefined,
+): readonly One[] {
+  if (workingFolder === undefined) return named;
+  return named.map((one) => {
+    const { cluster, path } = one;
+    if (cluster?.kubernetes || !/^(?:\.\.\/)*[^/]+$/.test(path)) return one;
+    const label = topologyName(resolvePath(`${workingFolder}/`, path), cluster?.kind ?? 'tiup');
+    const isBetter = label !== topologyName(path, cluster?.kind ?? 'tiup');
+    return isBetter && named.every((other) => other.label !== label) ? { ...one, label } : one;
+  });
 }
 
 /** Names rows again that were worked out file by file, and so did not know their namesakes. */

@@ -3,19 +3,18 @@
 import { figureDaysOf } from '../../answers/conditions/figure-days';
 import { capacityConditions, lacksCapacity } from '../../answers/conditions/shortage';
 import { isEnough } from '../../answers/size/order';
-import { message, render, tr } from '../../base/messages/message';
-import { rendered } from '../../base/messages/rendered';
+import { render } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { type Analysis, findingsAt } from '../../check/analyse';
 import type { Cluster } from '../../input/cluster/cluster';
-import { type Headline, headlineOf, markOf } from '../../model/results/outcome';
+import { markOf } from '../../model/results/outcome';
 import type { ClusterNames, ClusterOverview, ClusterRow } from '../../model/results/overview/overview-result';
 import { chosenRemedy, type PurchaseLine } from '../../model/results/remedy';
 import type { ClusterAnswers } from '../../model/results/report';
 import { dateAfter } from '../../model/results/size/dates';
 import type { SizeResult } from '../../model/results/size-result';
 import { reasonOf } from '../../present/screen';
-import { overviewSummary } from '../../present/summaries/overview/summary';
+import { overviewSummary, uncountedOf } from '../../present/summaries/overview/summary';
 import { survivalOf } from '../../present/summaries/overview/survival';
 import { storeDisks } from '../../present/summaries/size/key-figures';
 import { horizonMonthsOf } from '../../present/summaries/size/lines';
@@ -23,11 +22,10 @@ import { filesAbout } from '../../workspace/files-about';
 import { proposalOf, withCluster } from '../../workspace/proposal/proposal';
 import { baseNotes } from '../../workspace/unapplied-patches';
 import { agedTo } from '../../workspace/workspace';
+import { unusableVerdict } from '../overall';
 import { findingRemedies } from '../size';
 import { answering } from './answers';
 import type { ListedCluster } from './list';
-
-const unusable = tr('The files cannot be used');
 
 const noFigures = {
   survives: null,
@@ -63,16 +61,12 @@ export function* workingOut(
   const { language } = analysis;
   const found = cluster ? yield* answering(cluster, analysis, shown) : { survive: undefined };
   const problem = found.unfilled ?? (listed.problem && render(listed.problem, language));
-  const answers = { ...found, name, input };
+  const answers: ClusterAnswers = { ...found, name, input };
   const paths = written.cluster ? filesAbout(written.cluster, written.analysis) : [path];
   const findings = findingsAt(paths, written.cluster, written.analysis);
   const countOf = (severity: string) => findings.filter((finding) => finding.severity === severity).length;
   const { survive, size, overall } = answers;
-  const verdict = overall ?? {
-    ...rendered<Headline>(headlineOf('unknown', message(unusable)), language),
-    decidedBy: 'files',
-    topic: 'findings',
-  };
+  const verdict = problem === undefined && overall ? overall : unusableVerdict(language);
   const reason = problem ?? reasonOf(overviewSummary(answers, language), language);
   const isUsable = cluster && survive && size && problem === undefined;
   const purchases = isUsable ? yield* findingPurchases(cluster, analysis, size) : [];
@@ -90,6 +84,8 @@ export function* workingOut(
     warnings: countOf('warning'),
     asOf: (cluster && figureDaysOf(cluster, analysis.plans.get(cluster))?.asOf) ?? null,
     leftOut: cluster ? baseNotes(cluster, analysis).map((note) => render(note, language)) : [],
+    uncounted: uncountedOf(answers),
+    ignored: (answers.ignored ?? []).flatMap(({ part, text }) => (part === 'also' ? text : [])),
   };
   const orders = purchases.map(({ component, orderBy, neededBy, what, costPerMonth }) => ({
     cluster: name,

@@ -15,6 +15,7 @@ import type { SimulateResult, SurviveResult } from './results';
 import type { OutageMistake } from './simulation/lasting';
 import type { PurchasePlan } from './size/purchase-plan';
 import type { SizeResult } from './size-result';
+import type { Remark } from './statements/remark';
 import type { WhyResult } from './why-result';
 
 export interface ReportData {
@@ -74,6 +75,7 @@ export type ClusterAnswers = Pick<
   | 'size'
   | 'overall'
   | 'objectives'
+  | 'ignored'
   | 'restart'
   | 'why'
   | 'downtime'
@@ -124,6 +126,8 @@ export interface ClusterReport {
   readonly overall?: OverallVerdict;
   /** Absent if the files have errors. */
   readonly objectives?: readonly ObjectiveVerdict[];
+  /** The statements on the values of the plan file that these answers would have used. */
+  readonly ignored?: readonly Remark[];
   /** Absent if the files have errors, or if the cluster survives no loss. */
   readonly downtime?: UsualDowntime | undefined;
   /** The first step that brings back the nodes that are down. */

@@ -12,7 +12,7 @@ const { qps: _, events: __, ...withoutQueries } = plan.workload;
 const withLinks = (...links: object[]) => stringify({ ...plan, network: { links } });
 const [, line] = plan.network.links;
 
-const ofWaits: Question[] = ['size', 'simulate', 'network', 'compare'];
+const ofWaits: Question[] = ['size', 'simulate', 'network', 'compare', 'overview'];
 const ofLoad: Question[] = ['survive', 'maintenance', 'alerts'];
 const ofDisks: Question[] = [
   'size',
@@ -23,6 +23,7 @@ const ofDisks: Question[] = [
   'change',
   'why',
   'alerts',
+  'overview',
 ];
 
 interface Row {
@@ -37,20 +38,20 @@ interface Row {
 const rows: Record<string, Row> = {
   'a slip in the site of the application': {
     text: usual.replace('zone: east', 'zone: esat'),
-    says: /no site “esat”\. Did you mean “east”/,
+    says: /no site “esat”\..*(?:Did you mean|“esat” to) “east”/s,
     doubted: [...ofWaits, ...ofLoad],
     finding: ['plan/unknown-site', 'east'],
   },
   'that slip without queries': {
     text: stringify({ ...plan, workload: { ...withoutQueries, zone: 'esat' } }),
-    says: /no site “esat”\. Did you mean “east”/,
+    says: /no site “esat”\..*(?:Did you mean|“esat” to) “east”/s,
     doubted: ofWaits,
     named: ['survive'],
     finding: ['plan/unknown-site', 'east'],
   },
   'an unknown end of a link with a bandwidth': {
     text: withLinks({ ...line, between: ['east', 'wset'] }),
-    says: /no site “wset”\. Did you mean “west”/,
+    says: /no site “wset”\..*(?:Did you mean|“wset” to) “west”/s,
     doubted: [...ofWaits, 'change'],
     finding: ['plan/unknown-site', 'west'],
   },
@@ -69,12 +70,12 @@ const rows: Record<string, Row> = {
   'a slip in the level to survive': {
     text: usual.replace('survive: region', 'survive: rgeion'),
     says: /no level “rgeion”\. Did you mean region/,
-    doubted: ['size', 'survive', 'compare', 'alerts'],
+    doubted: ['size', 'survive', 'compare', 'alerts', 'overview'],
     finding: ['plan/idle-key', 'region'],
   },
   'a slip in the path of the data disk': {
     text: usual.replace('/data1', '/dtaa1'),
-    says: /“\/dtaa1”, so the first disk counts\. Did you mean “\/data1”/,
+    says: /“\/dtaa1”, so the first disk counts\..*(?:Did you mean|” to) “\/data1”/s,
     doubted: ofDisks.filter((question) => question !== 'maintenance'),
     finding: ['plan/likely-slip', '/data1'],
   },
@@ -114,6 +115,19 @@ describe('an ignored value of a plan file', () => {
       );
     });
   }
+
+  for (const question of ofWaits)
+    it(`is explained once and corrected once in ${question}`, () => {
+      const { text } = questions[question](withLinks({ ...line, between: ['east', 'wset'] }));
+      assert.equal(text.match(/has no site “wset”/g)?.length, 1, text);
+      assert.match(text, /Change “wset” to “west” on line \d+ of the plan file/);
+      assert.doesNotMatch(text, /Did you mean/);
+    });
+
+  it('is the cause of the round trip that `network` assumes', () => {
+    const { text } = questions.network(withLinks({ between: ['east', 'wset'], roundTrip: '30 ms' }));
+    assert.match(text, /between east and west is assumed to take 30 ms, because its entry/);
+  });
 
   it('keeps a link to the site that a scale-out adds', () => {
     const text =

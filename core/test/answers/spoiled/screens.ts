@@ -1,5 +1,7 @@
 /** Asks each command about a plan file, and returns what its first screen shows. */
+import { strict as assert } from 'node:assert';
 import { stringify } from 'yaml';
+import { overviewFor } from '#core/commands';
 import {
   alerts,
   change,
@@ -17,6 +19,7 @@ import {
   compareSummary,
   maintenanceSummary,
   networkSummary,
+  oneClusterSummary,
   type Summary,
   simulateSummary,
   sizeSummary,
@@ -37,11 +40,13 @@ export interface Seen {
 
 const english = { language: 'en' } as const;
 
+const refusal = (text: string): Seen => ({ text, status: 'refused', files: undefined });
+
 function seen<Result extends { readonly outcome: { status: string; conditions?: readonly Condition[] } }>(
   answer: Outcome<Result>,
   summarize: (result: Result) => Summary,
 ): Seen {
-  if (!answer.ok) return { text: answer.problem, status: 'refused', files: undefined };
+  if (!answer.ok) return refusal(answer.problem);
   const { sentence, table, reason, figures, why, todo, also, assumed } = composeScreen(
     summarize(answer.result),
     'en',
@@ -85,10 +90,22 @@ export const questions = {
       changeSummary(result, 'en'),
     ),
   why: (text) => seen(why(filesWith(text)), (result) => whySummary(result, english)),
+  overview: (text) => {
+    const answer = overviewFor(filesWith(text), {}, { showsOnly: true });
+    if (!answer.ok) return refusal(answer.problem);
+    const { result, only } = answer.result;
+    assert.ok(only);
+    const shown = seen({ ok: true, result }, () => oneClusterSummary(result, only, english));
+    // An overview lists no conditions, so those of its answers count.
+    const conditions = [only.survive, only.size].flatMap((one) => one?.outcome.conditions ?? []);
+    const isDoubted =
+      shown.status !== 'ok' && conditions.some((one) => one.what === 'files' && one.status === 'unknown');
+    return { ...shown, files: isDoubted ? 'unknown' : undefined };
+  },
   // A file of rules has no screen, so its warnings count.
   alerts: (text) => {
     const answer = alerts(filesWith(text));
-    if (!answer.ok) return { text: answer.problem, status: 'refused', files: undefined };
+    if (!answer.ok) return refusal(answer.problem);
     const { outcome, warnings, rules } = answer.result;
     const files = outcome.conditions.find(({ what }) => what === 'files')?.status;
     return { text: JSON.stringify([warnings, rules]), status: outcome.status, files };

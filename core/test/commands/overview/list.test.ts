@@ -3,6 +3,7 @@ import { dirname } from 'node:path';
 import { render } from '#core/base/messages/message';
 import { listClusters, maxClusters } from '#core/commands/overview/list';
 import { overview, survive } from '#core/index';
+import { allClustersSummary } from '#core/present';
 import { byZone, exampleTopology, grid } from '../../examples/topology';
 
 const topology = exampleTopology({ levels: 'zone', tikv: grid(byZone, 3, 1) });
@@ -67,6 +68,7 @@ describe('the clusters of an overview', () => {
     ['the marks of a merge', topology.replace('tikv_servers', '<<<<<<< HEAD\ntikv_servers'), /line \d+/],
     ['no YAML', 'just: [text', /line 1/],
     ['no text', '', /is empty/],
+    ['only comments', '# To do\n', /has only comments/],
     ['no PD', scaleOut, /only a part of a cluster/],
     ['a template', topology.replace(/host: \S+/, 'host: {{ address }}'), /is a template/],
   ] as const;
@@ -80,7 +82,25 @@ describe('the clusters of an overview', () => {
         ['b', null, null, 'zone'],
       );
       assert.match(first?.problem ?? '', cause);
-      assert.notEqual(answer.result.outcome.status, 'ok');
+      // The side bar and the first lens have this mark too.
+      assert.equal(first?.outcome.status, 'unknown');
+      const { statements } = allClustersSummary(answer.result, { language: 'en' });
+      const action = statements.find(({ topic }) => topic === 'step:findings-b');
+      assert.deepEqual(action?.step?.commands[0]?.split(' ')[1], first?.errors ? 'check' : undefined);
+    });
+
+  for (const [path, label] of [
+    ['topology.yaml', 'orders'],
+    ['../topology.yaml', 'infra'],
+    ['prod.yaml', 'prod'],
+    ['pay/topology.yaml', 'pay'],
+  ] as const)
+    it(`call ${path} ${label} in the folder /infra/orders`, () => {
+      const list = listClusters(found({ [path]: topology }), {
+        language: 'en',
+        workingFolder: '/infra/orders',
+      });
+      assert.equal(list.ok && list.result[0]?.label, label);
     });
 
   const many = Array.from({ length: maxClusters + 1 }, (_, at) => manifest(`db-${at}`, 'shop')).join('---\n');

@@ -4,7 +4,7 @@ import { message, render, sanitizeLine, tr, translate } from '#core/base';
 import { analyse } from '#core/check';
 import { overviewFor, report } from '#core/commands';
 import { allClustersSummary } from '#core/present';
-import type { InputFile } from '#core/workspace';
+import { type InputFile, withSlashes } from '#core/workspace';
 import { version } from '../../version';
 import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
 import { commandLine } from '../command-line';
@@ -58,9 +58,9 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   const input = await readForAnswer(call);
   if (isRefusal(input)) return input;
   const excludedFolder = flags.text('without');
-  const files = input.files.filter(
-    ({ path }) => excludedFolder === undefined || !path.startsWith(posix.join(excludedFolder, '/')),
-  );
+  const isIncluded = ({ path }: InputFile) =>
+    excludedFolder === undefined || !path.startsWith(posix.join(excludedFolder, '/'));
+  const files = input.files.filter(isIncluded);
   const htmlPath = flags.text('html');
   const tourResult = flags.has('tour')
     ? runTour(files, { ...call, terminal: { ...terminal, today: () => today } })
@@ -74,7 +74,10 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   });
   if (analysis.clusters.length === 0)
     return refuse(message(cliMessages.noCluster, { path: paths.join(', ') }));
-  terminal.out(tourResult?.text ?? tableText(files, today, call));
+  const table = tourResult
+    ? undefined
+    : tableOf([...files, ...input.unopened.filter(isIncluded)], today, call);
+  terminal.out(tourResult?.text ?? table?.text ?? '');
   if (htmlPath === undefined) return exitCode.clean;
   // The report shows the command line that made it.
   const command = commandLine([
@@ -89,6 +92,7 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   const reportData = report(analysis, {
     title: translate(reportTitle, language),
     madeBy: { version, command },
+    firstPage: table?.overview,
   });
   const clusters = reportData.clusters.map((cluster) =>
     tourResult === undefined ? cluster : { ...cluster, simulations: tourResult.simulations },
@@ -102,12 +106,18 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   return exitCode.clean;
 }
 
-/** Files that have only parts of clusters get a sentence that says so. */
-function tableText(files: readonly InputFile[], today: string, call: Call): string {
+/** Returns the overview and its text. Files that have only parts of clusters get a sentence that says so. */
+function tableOf(files: readonly InputFile[], today: string, call: Call) {
   const { language, terminal } = call;
   const progress = new ProgressLine('demo', terminal);
   const onStep = (done?: number) => progress.report(done);
-  const answer = overviewFor(files, { language, today, keepsFigures: true, onStep });
-  if (!answer.ok) return `${sanitizeLine(answer.problem)}\n`;
-  return summaryText(allClustersSummary(answer.result.result, { language }), { ...call, all: false });
+  const options = { language, today, keepsFigures: true, onStep };
+  const answer = overviewFor(files, options, { workingFolder: withSlashes(terminal.cwd) });
+  if (!answer.ok)
+    return {
+      text: `${sanitizeLine(answer.problem)}
+`,
+    };
+  const overview = answer.result.result;
+  return { overview, text: summaryText(allClustersSummary(overview, { language }), { ...call, all: false }) };
 }

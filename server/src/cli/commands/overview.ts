@@ -1,8 +1,9 @@
 import { setFlagsFromString } from 'node:v8';
-import { tr } from '#core/base';
+import { type Message, render, tr } from '#core/base';
 import { overviewFor } from '#core/commands';
 import { toJson } from '#core/model';
 import { allClustersSummary, oneClusterSummary, summaryMarkdown } from '#core/present';
+import { withSlashes } from '#core/workspace';
 import { readClusterVersionFlag } from '../cluster-version';
 import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
 import { type ExitCode, exitCode } from '../exit';
@@ -62,14 +63,19 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   const today = readTodayFlag(call) ?? terminal.today();
   if (isRefusal(today)) return today;
   const paths = call.paths.length > 0 ? call.paths : ['.'];
-  const input = await readForAnswer({ ...call, paths });
+  const skipped: Message[] = [];
+  const input = await readForAnswer({
+    ...call,
+    paths,
+    reportSkippedInput: (error) => void skipped.push(error),
+  });
   if (isRefusal(input)) return input;
   const format = flags.text('format') ?? 'text';
   // A row leaves only garbage behind, but V8 would let the heap grow fourfold before it collects that.
   if (input.files.length > manyFiles) setFlagsFromString('--heap-growing-percent=50');
   const progress = new ProgressLine('overview', terminal);
   const answer = overviewFor(
-    input.files,
+    [...input.files, ...input.unopened],
     {
       language,
       today,
@@ -78,8 +84,12 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
       onStep: (done) => progress.report(done),
       ...versionOption,
     },
-    format !== 'json',
+    { showsOnly: format !== 'json', workingFolder: withSlashes(terminal.cwd) },
   );
+  // A file whose cluster has a row with that cause is not skipped.
+  const causes = answer.ok ? answer.result.result.clusters.flatMap(({ problem }) => problem ?? []) : [];
+  for (const error of skipped)
+    if (!causes.some((cause) => cause.includes(render(error, language)))) call.reportSkippedInput(error);
   if (!answer.ok) return refuse(answer.problem);
   const { result, only } = answer.result;
   terminal.onResult?.(result);

@@ -3,9 +3,9 @@
  * as plans and dumps), and the settings files (`.regionwise.yaml`) that apply to them.
  */
 
-import { readdir, stat } from 'node:fs/promises';
+import { stat } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, relative } from 'node:path';
-import { limits, type Message, message, nearest } from '#core/base';
+import { limits, type Message, message } from '#core/base';
 import { looksPasted } from '#core/input';
 import {
   analyseFile,
@@ -15,23 +15,16 @@ import {
   isFoundList,
   isKubectlName,
   isPlanName,
-  isSearchedFolder,
 } from '#core/workspace';
 import { decode, decodeText } from '../../files/decode';
-import { whyUnreadable } from '../../files/input-file';
+import { fileMessages, whyUnreadable } from '../../files/input-file';
 import { nodeDisk } from '../../files/node-disk';
-import { errorCodeOrMessage, readText } from '../../files/read-text';
+import { readText } from '../../files/read-text';
 import { cliMessages } from '../messages';
 import type { Terminal } from '../terminal';
 import { inputTooLongMessage, readAtMost, readStream } from './bounded';
-import {
-  hasLateTopology,
-  isCandidateInput,
-  isYamlName,
-  mayDescribeCluster,
-  readFirstBytes,
-} from './candidates';
-import { type FolderEntry, listFolderEntries } from './entries';
+import { hasLateTopology, isYamlName, readFirstBytes } from './candidates';
+import { expandOperand, unreadableMessage } from './expand';
 import { absolutePath, inRealFolder, realPath } from './location';
 import { type LocatedFile, RelatedFileLoader } from './related-files';
 import { SettingsLookup } from './settings';
@@ -56,6 +49,8 @@ export interface InputSet {
   readonly refusals: readonly Message[];
   /** The errors for unreadable entries inside the requested folders. These entries may be unrelated to the run. */
   readonly folderErrors: readonly Message[];
+  /** The YAML files in those folders that cannot be opened, each with the cause. They are not among `files`. */
+  readonly unopened: readonly InputFile[];
   /** The display path of standard input, if it was read. */
   readonly stdinPath?: string;
 }
@@ -99,6 +94,7 @@ async function readOperands(
   const files: InputFile[] = [];
   const refusals: Message[] = [];
   const folderErrors: Message[] = [];
+  const unopened: InputFile[] = [];
   const filesByAbsolutePath = new Map<string, InputFile | undefined>();
   // A folder may be named both directly and through a link.
   const seenInRealFolder = new Set<string>();
@@ -149,10 +145,24 @@ async function readOperands(
       filesByAbsolutePath.set(file, 'text' in fileOrError ? { ...fileOrError, ...found } : undefined);
       if ('text' in fileOrError) files.push({ ...fileOrError, ...found });
       else (expansion.isFolder ? folderErrors : refusals).push(fileOrError);
+      if ('text' in fileOrError || !expansion.isFolder) continue;
+      const unread = {
+        path: toDisplayPath(file),
+        text: '',
+        unreadable: fileOrError,
+        companion: true,
+      } as const;
       // Keep an unreadable plan, so that only its own cluster is refused and the other clusters are answered.
-      if (!('text' in fileOrError) && expansion.isFolder && isPlanName(file))
-        files.push({ path: toDisplayPath(file), text: '', unreadable: fileOrError, companion: true });
+      if (isPlanName(file)) files.push(unread);
+      else if (isYamlName(file)) unopened.push(unread);
     }
+    for (const link of expansion.brokenLinks.map(toDisplayPath))
+      unopened.push({
+        path: link,
+        text: '',
+        unreadable: message(fileMessages.link, { path: link }),
+        companion: true,
+      });
     folderErrors.push(
       ...expansion.unreadableFolders.map(({ folder, error }) =>
         unreadableMessage(toDisplayPath(folder), error),
@@ -161,7 +171,7 @@ async function readOperands(
   }
   const roots = [...absoluteByOperand].flatMap(([path, absolute]) => (path === '-' ? [] : absolute));
   return {
-    ...{ files, filesByAbsolutePath, refusals, folderErrors, roots },
+    ...{ files, filesByAbsolutePath, refusals, folderErrors, unopened, roots },
     ...(stdinPath === undefined ? {} : { stdinPath }),
   };
 }
@@ -262,63 +272,6 @@ async function readRelatedFiles(
   return { files: relatedFiles, hasLeftLink: loader.hasLeftLink };
 }
 
-/** The files that one operand expands to, as absolute paths. */
-interface OperandExpansion {
-  readonly isFolder: boolean;
-  readonly files: string[];
-  /** True if YAML was skipped, so that the folder does not count as empty. */
-  hasUnrelatedYaml?: true;
-  /** The first file that deploys TiDB in a form that we do not read. It matters only if no file describes a cluster. */
-  otherForm?: string;
-  /** The subfolders that cannot be listed. */
-  readonly unreadableFolders: { readonly folder: string; readonly error: unknown }[];
-}
-
-async function expandOperand(path: string, absolute: string): Promise<OperandExpansion | Message> {
-  try {
-    const stats = await stat(absolute);
-    if (stats.isDirectory()) {
-      const expansion: OperandExpansion = { isFolder: true, files: [], unreadableFolders: [] };
-      await walk(absolute, await listFolderEntries(absolute), expansion);
-      if (expansion.otherForm && !expansion.files.some(mayDescribeCluster))
-        expansion.files.push(expansion.otherForm);
-      const isEmpty = expansion.files.length + expansion.unreadableFolders.length === 0;
-      return isEmpty && !expansion.hasUnrelatedYaml ? message(cliMessages.emptyFolder, { path }) : expansion;
-    }
-    // Accept a pipe, as in `regionwise check <(generate)`.
-    if (stats.isFile() || stats.isFIFO())
-      return { isFolder: false, files: [absolute], unreadableFolders: [] };
-    return message(cliMessages.notAFile, { path });
-  } catch (error) {
-    return errorCodeOrMessage(error) === 'ENOENT'
-      ? missingPathMessage(path, absolute)
-      : unreadableMessage(path, error);
-  }
-}
-
-/** Searches a folder recursively, in order of name, and adds the possible input files to `expansion`. */
-async function walk(
-  folder: string,
-  entries: readonly FolderEntry[],
-  expansion: OperandExpansion,
-): Promise<void> {
-  for (const { name, isFolder } of entries) {
-    const path = join(folder, name);
-    if (!isFolder) {
-      const isCandidate = await isCandidateInput(path);
-      if (isCandidate === 'other-form') expansion.otherForm ??= path;
-      else if (isCandidate) expansion.files.push(path);
-      else if (isYamlName(name)) expansion.hasUnrelatedYaml = true;
-    } else if (isSearchedFolder(name)) {
-      try {
-        await walk(path, await listFolderEntries(path), expansion);
-      } catch (error) {
-        expansion.unreadableFolders.push({ folder: path, error });
-      }
-    }
-  }
-}
-
 /** Reads one file, or returns an error message. */
 async function readInputFile(
   absolute: string,
@@ -357,24 +310,4 @@ async function readInputFile(
 export function displayPath(absolute: string, cwd: string, isOperandAbsolute: boolean): string {
   const path = relative(cwd, absolute);
   return (isOperandAbsolute && path.startsWith('..') ? absolute : path).replaceAll('\\', '/');
-}
-
-/** Returns the message for a missing path, and suggests a similar name from the same folder. */
-async function missingPathMessage(path: string, absolute: string): Promise<Message> {
-  const name = basename(absolute);
-  const namesInFolder = await readdir(dirname(absolute)).catch(() => []);
-  // A dangling link appears in the listing, and must not be suggested for itself.
-  const similarName = nearest(
-    name,
-    namesInFolder.filter((other) => other !== name),
-  );
-  if (similarName === undefined) return message(cliMessages.noSuchPath, { path });
-  return message(cliMessages.noSuchPathNear, {
-    path,
-    near: join(dirname(path), similarName).replaceAll('\\', '/'),
-  });
-}
-
-function unreadableMessage(path: string, error: unknown): Message {
-  return message(cliMessages.unreadable, { path, reason: errorCodeOrMessage(error) });
 }

@@ -5,6 +5,7 @@
 
 import type { CancellationToken } from 'vscode-languageserver';
 import { type Language, sanitizeLine, tr, translate } from '#core/base';
+import { unusableVerdict } from '#core/commands';
 import { type Cluster, clusterId, isDescribedIn } from '#core/input';
 import type { SimulateResult } from '#core/model';
 import { resolvePath } from '#core/workspace';
@@ -77,7 +78,7 @@ async function clustersOf(
   // This builds the tree of one cluster. It also adds to `urisByPath` and `scenarioVerdicts`, and may set
   // `hasUnjudged`.
   const treeOf = async (cluster: Cluster, index: number): Promise<TreeRow | undefined> => {
-    if (reading.hasSyntaxError) return syntaxErrorRow(cluster, translate(syntaxErrorText, language));
+    if (reading.hasSyntaxError) return syntaxErrorRow(cluster, language);
     const scenarios = [];
     for (const { label, detail, runs } of await scenarioFileChoices(session, document, [cluster])) {
       const [scenarioPath, scenarioUri] = [resolvePath(path, label), runs[0]?.run.scenario ?? uri];
@@ -200,7 +201,8 @@ async function judgeScenario(
 }
 
 /** Returns the row of a cluster whose file has a syntax error. It has no verdict, because parts may be unread. */
-function syntaxErrorRow({ name, path }: Cluster, detail: string): TreeRow {
+function syntaxErrorRow({ name, path }: Cluster, language: Language): TreeRow {
+  const [{ status }, detail] = [unusableVerdict(language), translate(syntaxErrorText, language)];
   const at = { path, line: 0, character: 0 };
-  return { kind: 'cluster', label: sanitizeLine(name), detail, status: 'unknown', at, children: [] };
+  return { kind: 'cluster', label: sanitizeLine(name), detail, status, at, children: [] };
 }

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { OverviewResult } from '#core/model';
 import { scaleOut } from '../../lsp/topologies';
 import { cleanTopologyText, textOf } from '../../report/fixture';
 import { Desk } from '../command';
@@ -48,4 +49,23 @@ describe('overview --html', () => {
     assert.equal(JSON.parse(out).clusters.length, 1);
     assert.match(err, /The report is in all\.html/);
   });
+});
+
+describe('overview of a folder with a topology that cannot be opened', () => {
+  const ways = [
+    ['a broken link', (path: string) => symlinkSync('gone.yaml', path), /leads to no file/],
+    ['no permission', (path: string) => writeFileSync(path, sound, { mode: 0 }), /EACCES/],
+  ] as const;
+  for (const [title, spoil, cause] of process.platform === 'win32' ? [] : ways)
+    it(`gives the one with ${title} a row, and hides no other`, () => {
+      const desk = new Desk().write({ 'shop/topology.yaml': sound });
+      mkdirSync(join(desk.folder, 'pay'));
+      spoil(join(desk.folder, 'pay/topology.yaml'));
+      const { code, out, err } = desk.run(['overview', '--format', 'json'], { humbly: true });
+      desk.clear();
+      assert.equal(code, 0, err);
+      const { clusters }: OverviewResult = JSON.parse(out);
+      assert.deepEqual(clusters.map(({ name }) => name).sort(), ['pay', 'shop']);
+      assert.match(clusters.find(({ name }) => name === 'pay')?.problem ?? '', cause);
+    });
 });

@@ -57,9 +57,10 @@ describe('the page of all clusters', () => {
     const whole = overview(inputs, {});
     assert.ok(whole.ok);
     const links = linksOf(await pageOf(topologies));
+    const escaped = (name: string) => name.replace('<', '&lt;').replace('>', '&gt;');
     assert.deepEqual(
-      links.map(({ uri, id, label }) => [decodeURIComponent(uri.slice(7)), id, label].join()).slice(1),
-      whole.result.clusters.map(({ path, id, label }) => [path, id, label].join()).slice(1),
+      links.map(({ uri, id, label }) => [decodeURIComponent(uri.slice(7)), id, label].join()),
+      whole.result.clusters.map(({ path, id, label }) => [path, escaped(id), escaped(label)].join()),
     );
     assert.equal(links.length, 8);
     for (const uri of topologies)

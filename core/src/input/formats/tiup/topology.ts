@@ -28,7 +28,7 @@ export function readTopology(parsed: ParsedFile, detected: DetectedTopology, pla
   return {
     kind,
     path: parsed.path,
-    name: nameOf(parsed.path, kind),
+    name: topologyName(parsed.path, kind),
     // The name in TiUP's commands, from the comment `# regionwise: name=…`.
     tiupName: parsed.directives.find(({ name }) => name === 'name')?.value,
     sshLogin: readSshLogin(parsed.text, topology),
@@ -66,7 +66,7 @@ function pdConfigs(inherited: InheritedValues, instances: readonly Instance[]): 
  * Returns a name for the cluster, because a topology contains none. It is the file's name, or the folder's name if
  * the file has a generic name such as `topology.yaml`.
  */
-function nameOf(path: string, kind: Cluster['kind']): string {
+export function topologyName(path: string, kind: Cluster['kind']): string {
   const parts = path.split('/');
   const file = (parts.at(-1) ?? path).replace(/\.(ya?ml|json)$/i, '');
   const folder = parts.at(-2) ?? '';

@@ -3,6 +3,7 @@
 import type { Words } from '../../../base/messages/rendered';
 import type { Headline, OutcomeStatus } from '../outcome';
 import type { Component } from '../resource';
+import type { UncountedValue } from '../statements/uncounted';
 import type { OverallVerdict } from './overall-verdict';
 
 export interface OverviewResult {
@@ -72,6 +73,10 @@ export interface ClusterRow extends ClusterNames {
   readonly asOf: string | null;
   /** One sentence for each overlay that was left out. */
   readonly leftOut: readonly Words[];
+  /** The stated values that `survive` or `size` does not count. They change no mark. */
+  readonly uncounted: readonly UncountedValue[];
+  /** The sentences on each ignored value of the plan file, unless the headline names it. */
+  readonly ignored: readonly Words[];
 }
 
 export interface OverviewOrder {

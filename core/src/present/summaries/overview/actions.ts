@@ -10,6 +10,7 @@ import { dueOn } from './table';
 
 const messages = {
   fixFiles: tr('Correct the files of cluster {name}:'),
+  repairFiles: tr('Correct the files of cluster {name}, so that it can be judged.'),
   fixError: tr('Correct the error in cluster {name}:'),
   fixErrors: tr('Correct the {count} errors in cluster {name}:'),
   order: tr('For cluster {name}, order {when}: {what}.'),
@@ -79,9 +80,11 @@ export function clusterActions(result: OverviewResult, options: OverviewSummaryO
   const cureOf = (row: ClusterRow) => {
     const { label: name, errors: count, problem } = row;
     const { status, topic, decidedBy } = row.outcome;
-    // `check` has no error for a template or a part of a cluster, while `survive` says what is missing.
-    if (problem !== null)
-      return [action(row, 'findings', message(messages.fixFiles, { name }), count > 0 ? 'check' : 'survive')];
+    if (problem !== null) {
+      const fix = action(row, 'findings', message(messages.fixFiles, { name }), 'check');
+      // Without an error, no command says more than the cause that the row names.
+      return [count > 0 ? fix : { ...fix, text: message(messages.repairFiles, { name }), step: undefined }];
+    }
     if (decidedBy === 'now') return [action(row, 'failures', message(messages.outage, { name }), 'survive')];
     if (count > 0) {
       const text = message(count === 1 ? messages.fixError : messages.fixErrors, { name, count });

@@ -1,12 +1,14 @@
 /** Builds the summary of several clusters from their rows. */
 
-import { formatIn, type Message, message, tr } from '../../../base/messages/message';
+import { groupBy } from '../../../base/collections/maps';
+import { formatIn, type Language, type Message, message, render, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
-import type { OverviewResult } from '../../../model/results/overview/overview-result';
+import type { ClusterRow, OverviewResult } from '../../../model/results/overview/overview-result';
 import type { Statement, Summary } from '../../summary';
 import { statementsOf } from '../parts';
+import { uncountedStatements } from '../uncounted';
 import { clusterActions, type OverviewSummaryOptions } from './actions';
-import { type Alike, aboutClusters, verdictGroups } from './headline';
+import { type Alike, aboutClusters, behindNames, verdictGroups } from './headline';
 import { allClustersFigures, printCost } from './key-figures';
 import { allOrdersTable, clustersTable } from './table';
 
@@ -47,6 +49,7 @@ export function allClustersSummary(result: OverviewResult, options: OverviewSumm
       ),
       ...clusterActions(result, options),
       ...others.map((rows) => about(rows, { part: 'also', rank: 'main', status: rows[0].outcome.status })),
+      ...unusedValueStatements(result, language),
       ...leftOutStatements(result),
     ],
     more: orders.length > 1 ? [message(messages.allOrders)] : undefined,
@@ -54,6 +57,33 @@ export function allClustersSummary(result: OverviewResult, options: OverviewSumm
       { id: 'orders', title: formatIn(language)(messages.orders), table: allOrdersTable(result, language) },
     ],
   };
+}
+
+/** A first screen names the unused values of this many groups of clusters. Further ones need room. */
+const maxNamedGroups = 2;
+
+/** Names the ignored values, and the uncounted ones that make things worse. Clusters with the same ones share a statement. */
+function unusedValueStatements({ clusters }: OverviewResult, language: Language): Statement[] {
+  const grouped = (
+    head: Pick<Statement, 'id' | 'part' | 'status'>,
+    textsOf: (row: ClusterRow) => readonly string[],
+  ) => {
+    const said = clusters.flatMap((row) => textsOf(row).map((text) => ({ row, text })));
+    return [...groupBy(said, ({ text }) => text)].map(
+      ([text, [first, ...others]], index): Statement => ({
+        ...head,
+        topic: `settings:${head.id}-${index}`,
+        rank: index < maxNamedGroups ? 'vital' : 'main',
+        text: behindNames([first.row, ...others.map(({ row }) => row)], text),
+      }),
+    );
+  };
+  return [
+    ...grouped({ id: 'ignored', part: 'also', status: 'unknown' }, ({ ignored }) => ignored),
+    ...grouped({ id: 'uncounted', part: 'assumed' }, ({ uncounted }) =>
+      uncountedStatements(uncounted).map(({ text }) => render(text, language)),
+    ),
+  ];
 }
 
 /** Names the overlays that were left out. */

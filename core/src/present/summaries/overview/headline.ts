@@ -1,7 +1,14 @@
 /** Words the verdict on several clusters: how many need attention, and why the worst ones do. */
 
 import { groupBy } from '../../../base/collections/maps';
-import { type Language, type Message, message, render, tr } from '../../../base/messages/message';
+import {
+  type Language,
+  type Message,
+  message,
+  render,
+  tr,
+  type Wording,
+} from '../../../base/messages/message';
 import { listOf, paragraph } from '../../../base/messages/punctuation';
 import { rendered } from '../../../base/messages/rendered';
 import { formatOutcome, type Headline, headlineOf } from '../../../model/results/outcome';
@@ -34,8 +41,13 @@ const maxNames = 4;
 
 /** Returns the verdict of some clusters, behind their names. */
 export function aboutClusters(rows: Alike, language: Language): Message {
-  const [{ label, outcome, problem }] = rows;
-  const sentence = asSentence(problem ?? outcome.headline, language);
+  const [{ outcome, problem }] = rows;
+  return behindNames(rows, asSentence(problem ?? outcome.headline, language));
+}
+
+/** Returns sentences that hold for each of some clusters, behind their names. */
+export function behindNames(rows: Alike, sentence: Wording): Message {
+  const [{ label }] = rows;
   if (rows.length === 1) return message(messages.about, { name: label, sentence });
   const named = (rows.length > maxNames ? rows.slice(0, maxNames - 1) : rows).map((row) => row.label);
   const count = rows.length - named.length;

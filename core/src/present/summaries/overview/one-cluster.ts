@@ -1,5 +1,6 @@
 /** Turns the tab *Overview* into a screen of the command line, where a command takes the place of each link. */
 
+import { correctionId } from '../../../answers/conditions/ignored';
 import { formatIn, message, tr } from '../../../base/messages/message';
 import type { ClusterRow, OverviewResult } from '../../../model/results/overview/overview-result';
 import type { ClusterAnswers } from '../../../model/results/report';
@@ -38,7 +39,9 @@ export function oneClusterSummary(
   }
   // The tab's own action says more than that of a row. The table has the command for its details.
   const hasStep = tab.statements.some(({ part }) => part === 'todo');
-  const isKept = ({ id }: Statement) => !hasStep || id === 'findings' || id === 'workload';
+  const hasCorrection = tab.statements.some(({ id }) => id === correctionId);
+  const isKept = ({ id }: Statement) =>
+    !hasStep || (id === 'findings' && (row.errors > 0 || !hasCorrection)) || id === 'workload';
   const [errors, rest] = [true, false].map((isFix) =>
     actions.filter((one) => isKept(one) && (one.id === 'findings') === isFix),
   );

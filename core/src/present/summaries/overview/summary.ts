@@ -1,9 +1,12 @@
 /** Builds the summary of a whole cluster from the answers of `survive` and `size`. It works out nothing itself. */
 
+import { correctionId, ignoredId } from '../../../answers/conditions/ignored';
 import { isEnough } from '../../../answers/size/order';
+import { groupBy } from '../../../base/collections/maps';
 import { type Language, message, render, tr } from '../../../base/messages/message';
 import { fitsHeadline, type Headline, hasSameCause } from '../../../model/results/outcome';
 import type { ClusterAnswers, ObjectiveVerdict, OverallVerdict } from '../../../model/results/report';
+import type { UncountedValue } from '../../../model/results/statements/uncounted';
 import { chooseStatements } from '../../first-screen';
 import { asSentence } from '../../screen';
 import type { Statement, Summary } from '../../summary';
@@ -12,6 +15,7 @@ import { sizeSummary } from '../size';
 import { costFigure, sizeKeyFigures } from '../size/key-figures';
 import { levelsOf, surviveSummary } from '../survive';
 import { survivalFigure } from '../survive/key-figures';
+import { uncountedStatements } from '../uncounted';
 
 const messages = {
   fragment: tr('This file is only a part of a cluster'),
@@ -22,6 +26,9 @@ const messages = {
 
 /** The actions of an answer that only lead to another answer, or that the findings replace. */
 const idleSteps = ['simulate', 'cut-link', 'fix-errors', 'size'];
+
+/** The statements that the overview makes for all its answers together. */
+const toldOnce = [ignoredId, correctionId, 'uncounted'];
 
 /** The headline with the statements that explain it and act on it. */
 interface Lead {
@@ -34,13 +41,15 @@ interface Lead {
  * no ✓. The id of an action or a problem says which answer has more: `failures`, `capacity`, `stores` or `workload`.
  */
 export function overviewSummary(cluster: ClusterAnswers, language: Language): Summary {
-  const { name, survive, size, overall, unfilled, downtime, restart } = cluster;
+  const { name, survive, size, overall, unfilled, downtime, restart, ignored = [] } = cluster;
   const head = { subject: [name], sections: () => [] };
   if (survive === undefined || overall === undefined) {
     const headline = unfilled ?? render(message(messages.fragment), language);
     return { ...head, outcome: { status: 'unknown', headline }, statements: [] };
   }
-  const lead = leadOf(cluster, overall, language);
+  const lead = ignored.some(({ part }) => part === 'reason')
+    ? { outcome: overall, statements: ignored }
+    : leadOf(cluster, overall, language);
   const hasWorkload = size === undefined || size.unread !== undefined || isEnough(size.needs) !== undefined;
   const [survival, cost] = [survivalFigure(survive, levelsOf(survive), downtime), size && costFigure(size)];
   const figures = [survival, ...(size ? sizeKeyFigures(size) : [])].flatMap((figure) => figure ?? []);
@@ -58,6 +67,8 @@ export function overviewSummary(cluster: ClusterAnswers, language: Language): Su
         ? stepStatements('restart', [restart])
         : lead.statements.filter(({ part }) => part === 'todo')),
       ...otherProblems(cluster, hasWorkload, language),
+      ...ignored.filter(({ part }) => part === 'also'),
+      ...uncountedStatements(uncountedOf(cluster)),
       ...statementsOf(
         { id: 'workload', topic: 'data', part: 'also', rank: 'vital', status: 'unknown' },
         !hasWorkload && message(messages.workload),
@@ -66,10 +77,18 @@ export function overviewSummary(cluster: ClusterAnswers, language: Language): Su
   };
 }
 
+/** Returns the values that `survive` or `size` does not count, each once. */
+export function uncountedOf({ survive, size }: ClusterAnswers): UncountedValue[] {
+  const all = [survive, size].flatMap((answer) => answer?.uncounted ?? []);
+  return [...groupBy(all, ({ component, key, value }) => `${component} ${key} ${value}`).values()].map(
+    ([first]) => first,
+  );
+}
+
 function leadOf(cluster: ClusterAnswers, overall: OverallVerdict, language: Language): Lead {
   const { survive, size, objectives = [], input } = cluster;
   const leadFrom = (id: string, summary: Summary): Lead => {
-    const shown = [...chooseStatements(summary).shown];
+    const shown = [...chooseStatements(summary).shown].filter((one) => !toldOnce.includes(one.id));
     const steps = shown.filter((one) => one.part === 'todo' && !idleSteps.includes(one.id));
     // The recommended option answers the headline, even if a check comes before it.
     const step = steps.find((one) => one.id === 'option') ?? steps[0] ?? settlingStep(shown, summary.outcome);

@@ -33,6 +33,8 @@ const messages = {
   unknown: tr('unknown'),
   oneError: tr('1 error'),
   errors: tr('{count} errors'),
+  oneUncounted: tr('1 setting to review'),
+  uncounted: tr('{count} settings to review'),
   oneWarning: tr('1 warning'),
   warnings: tr('{count} warnings'),
 };
@@ -95,17 +97,18 @@ function lastingCell(row: ClusterRow, today: string | null, language: Language):
   );
 }
 
-/** Counts the errors, or else the warnings. It is empty without either. */
-export function findingsCell({ errors, warnings }: ClusterRow, language: Language): Cell {
+/** Counts the errors, or else the warnings, or else the uncounted values that make things worse. It may be empty. */
+export function findingsCell({ errors, warnings, uncounted }: ClusterRow, language: Language): Cell {
   const format = formatIn(language);
   if (errors > 0)
     return {
       text: format(errors === 1 ? messages.oneError : messages.errors, { count: errors }),
       status: 'failed',
     };
-  return warnings > 0
-    ? format(warnings === 1 ? messages.oneWarning : messages.warnings, { count: warnings })
-    : '';
+  if (warnings > 0)
+    return format(warnings === 1 ? messages.oneWarning : messages.warnings, { count: warnings });
+  const { size: count } = new Set(uncounted.flatMap(({ key, isWorse }) => (isWorse ? key : [])));
+  return count > 0 ? format(count === 1 ? messages.oneUncounted : messages.uncounted, { count }) : '';
 }
 
 /** Says when something is due, such as `now` or `by 1 March 2027`. It is empty without a date. */
