@@ -151,5 +151,5 @@ export const lateGarbage: Family = (isWorse) =>
     tr('If garbage collection falls behind, old versions take disk space and slow the reads.'),
   );
 
-export const diskCompression = (): Effect =>
+export const diskCompression = (): SettingEffect =>
   uncounted(['disk', 'cpu'], never, tr('Stronger compression saves disk space, and costs CPU.'));
