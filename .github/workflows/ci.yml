@@ -66,7 +66,7 @@ jobs:
           - { group: quick, deep: false }
           - { group: bulk, deep: false }
     runs-on: ubuntu-latest
-    # tools/ci/setup-editor.sh installs Debian's packages. Ubuntu has Chromium only as a snap.
+    # tools/ci/setup-packages.sh installs Debian's packages. Ubuntu has Chromium only as a snap.
     container:
       image: node:20-bookworm
       options: --init

@@ -23,7 +23,9 @@ export const testArgs = ['--js-flags=--no-turbofan'];
 /** Starts a headless Chromium; the caller closes it. */
 export function launchChromium(moreArgs: readonly string[] = []): Promise<Browser> {
   if (!existsSync(executablePath)) {
-    throw new Error(`${executablePath} is missing: run tools/ci/setup-editor.sh, or set CHROMIUM`);
+    throw new Error(
+      `${executablePath} is missing: run "tools/ci/setup-packages.sh browser", or set CHROMIUM`,
+    );
   }
   const env = { ...process.env, FONTCONFIG_FILE: resolve('tools/ci/fonts.conf') };
   return chromium.launch({ executablePath, args: [...args, ...moreArgs], env, headless: true });

@@ -5,13 +5,7 @@ set -euo pipefail
 
 folder="${XDG_CACHE_HOME:-$HOME/.cache}/regionwise-wine"
 
-if ! command -v wine >/dev/null; then
-  as_root=()
-  if ((EUID != 0)); then as_root=(sudo); fi
-  "${as_root[@]}" apt-get update -qq >&2
-  "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends \
-    -o DPkg::Lock::Timeout=600 wine wine64 >/dev/null
-fi
+"$(dirname "$0")/setup-packages.sh" windows
 
 # The marker comes last, so that an install that was cut off does not look finished.
 if ! test -e "$folder/complete"; then
