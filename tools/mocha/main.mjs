@@ -16,8 +16,12 @@ const { values: flags, positionals: paths } = parseArgs({
 });
 
 const isWanted = (file) => flags.all || isSlow(file) === (flags.slow === true);
-// The slow files go first, so that no core waits for one of them at the end.
-const files = testFiles(paths.length > 0 ? paths : roots, isWanted).sort((a, b) => isSlow(b) - isSlow(a));
+// The long files go first, so that no core waits for one of them at the end. Those are the slow ones, and then those
+// that ask for whole answers or start programs.
+const isShort = (file) => /^core\/test\/(?!answers\/|commands\/)/.test(file);
+const files = testFiles(paths.length > 0 ? paths : roots, isWanted).sort(
+  (a, b) => isSlow(b) - isSlow(a) || isShort(a) - isShort(b),
+);
 
 mkdirSync('out', { recursive: true });
 const folder = resolve(mkdtempSync('out/tests-'));

@@ -1,8 +1,9 @@
 /** Asks the six commands about a plan, and reads single numbers, the *gauges*, from their answers. */
 import { strict as assert } from 'node:assert';
+import { cached } from '#core/base/collections/maps';
 import { sum } from '#core/base/collections/sum';
 import { change, check, design, network, type Outcome, simulate, survive } from '#core/index';
-import type { Warned } from '#core/model/results/results';
+import type { SimulateResult, Warned } from '#core/model/results/results';
 import { size } from '../../lazy-size/library';
 import {
   type Facts,
@@ -59,10 +60,12 @@ export function answersFor(
     ...(layout === 'with a policy' ? [{ path: 'policies.sql', text: policy }] : []),
   ];
   const files = filesWithout();
+  const simulated = new Map<string, () => SimulateResult>();
   const scenario = (name: string) => {
     const text = `topology: a.yaml\n${scenarios[name]}\n`;
     const more = [{ path: 'a.scenario.yaml', text }, ...(text.includes('out.yaml') ? [scaleOut] : [])];
-    return once(() => simulate([...files, ...more], { scenario: 'a.scenario.yaml' }))();
+    const ask = () => simulate([...files, ...more], { scenario: 'a.scenario.yaml' });
+    return cached(simulated, name, () => once(ask))();
   };
   return {
     scenario,

@@ -44,8 +44,7 @@ const cases = ['size', 'survive', 'simulate', 'compare'].flatMap((command) =>
 describe('one figure for one fact', () => {
   for (const [name, parts] of Object.entries(examples))
     it(`holds where ${name}`, () => {
-      for (const pick of [0, 1, 2])
-        assert.deepEqual(disagreements(rackedFiles({ ...base, ...parts }), today, pick), []);
+      assert.deepEqual(disagreements(rackedFiles({ ...base, ...parts }), today, 0, 1, 2), []);
     });
 
   it('holds for drawn clusters', () => {

@@ -1,5 +1,6 @@
 /** The law of one figure for one fact: it collects what each command says on a topic, and lists the differences. */
 
+import { cached } from '#core/base/collections/maps';
 import { check, compare, type Outcome, simulate, size, survive } from '#core/index';
 import type { PurchaseLine } from '#core/model/results/remedy';
 import type { FailureResult, SimulateResult, SurviveResult } from '#core/model/results/results';
@@ -20,8 +21,8 @@ const shareTolerance = 0.02;
 
 const resultOf = <T>(answer: Outcome<T>) => (answer.ok ? answer.result : undefined);
 
-/** Returns a line for each topic on which the commands differ. `pick` chooses the loss that is simulated. */
-export function disagreements(files: readonly InputFile[], today: string, pick = 0): string[] {
+/** Returns a line for each topic on which the commands differ. Each of `picks` chooses a loss to simulate. */
+export function disagreements(files: readonly InputFile[], today: string, ...picks: number[]): string[] {
   const options = { today };
   const sized = resultOf(size(files, { ...options, skipsFutures: true, skipsFigures: true }));
   const survived = resultOf(survive(files, { ...options, all: true }));
@@ -29,12 +30,17 @@ export function disagreements(files: readonly InputFile[], today: string, pick =
   const losses = survived.levels.flatMap(({ failures }) =>
     failures.filter((one) => one.domains.length === 1),
   );
-  const simulated = (fail: string) => resultOf(simulate(files, { ...options, fail, seed: 1 }));
-  const loss = losses[pick % losses.length];
-  const run = loss && simulated(loss.domains.join());
+  const known = new Map<string, Outcome<SimulateResult>>();
+  const simulated = (fail: string) =>
+    resultOf(cached(known, fail, () => simulate(files, { ...options, fail, seed: 1 })));
+  const ofLosses = picks.flatMap((pick) => {
+    const loss = losses[pick % losses.length];
+    const run = loss && simulated(loss.domains.join());
+    return run ? [...todaysUses(sized, run), ...afterLoss(loss, run, survived)] : [];
+  });
   const deciding = sized.curve?.resource === 'disk-space' && sized.curve.component === 'tikv' && sized.curve;
   const topics = [
-    ...(run ? [...todaysUses(sized, run), ...afterLoss(loss, run, survived)] : []),
+    ...ofLosses,
     ...(deciding !== false && deciding.failure ? fullestAfterLoss(sized, simulated(deciding.failure)) : []),
     ...orders(sized, files, options),
   ];
