@@ -25,6 +25,11 @@ interface Ban {
 
 const bans: readonly Ban[] = [
   { what: 'a skipped or lone test', pattern: /\b(?:it|describe|test)\.(?:skip|only)\b|\bxit\(/, where: /./ },
+  {
+    what: 'example that takes the place of a drawn input (list it beside `fc.sample`)',
+    pattern: /\bfc\.sample\(.*\bexamples\b/,
+    where: /./,
+  },
   { what: 'a note to self', pattern: /\b(?:TODO|FIXME|XXX)\b/, where: /^(?!tools\/tidy)/ },
   {
     what: 'a silenced compiler',

@@ -1,7 +1,56 @@
-/** `PROPERTY_FACTOR=1` lets each property try its whole count of inputs, as `.ci/run --deep` does, and 5 five times as many. */
+/** Decides how many random inputs a property draws, and makes sure that it draws them. */
+import * as fc from 'fast-check';
+
+/** `PROPERTY_FACTOR=1` lets each property draw its whole count of inputs, as `.ci/run --deep` does, and 5 five times as many. */
 const factor = Number(process.env.PROPERTY_FACTOR);
 
-/** Returns how many random inputs a property tries: `count` in a deep run, and otherwise `usualCount`, by default a tenth. */
+/** fast-check makes its first input a small or extreme one, so one input is too few. */
+const fewestInputs = 2;
+
+/** Returns how many random inputs a property draws: `count` in a deep run, and otherwise `usualCount`, by default a tenth. */
 export function runs(count: number, usualCount = count / 10): { readonly numRuns: number } {
-  return { numRuns: Math.max(1, Math.round(factor > 0 ? count * factor : usualCount)) };
+  return { numRuns: Math.max(fewestInputs, Math.round(factor > 0 ? count * factor : usualCount)) };
 }
+
+type Outcome = fc.PreconditionFailure | fc.PropertyFailure | null;
+
+/** Returns a `decorateRun` for a plugin, which replaces the outcome of each run, also of an asynchronous one. */
+export function changingOutcomes(
+  change: (outcome: Outcome, value: unknown) => Outcome,
+): NonNullable<fc.PluginInstance<unknown>['decorateRun']> {
+  return (run) => (value) => {
+    const outcome = run(value);
+    return outcome instanceof Promise
+      ? outcome.then((ended) => change(ended, value))
+      : change(outcome, value);
+  };
+}
+
+/**
+ * fast-check counts `examples` among `numRuns`. This plugin reports an example that holds as skipped, so that only drawn
+ * inputs count. It fails a property that has checked too few of them, or whose precondition rejects an example.
+ * `seed.ts` installs it for every property.
+ */
+export const drawsAfterExamples: fc.Plugin<unknown> = () => {
+  let hasDrawn = false;
+  const rejected: string[] = [];
+  return {
+    decorateGenerate: (generate) => (random, runId) => {
+      hasDrawn = true;
+      return generate(random, runId);
+    },
+    decorateRun: changingOutcomes((outcome, value) => {
+      if (hasDrawn) return outcome;
+      if (fc.PreconditionFailure.isFailure(outcome)) rejected.push(fc.stringify(value));
+      return outcome ?? new fc.PreconditionFailure();
+    }),
+    onAllRunsComplete: ({ failed, numRuns, runConfiguration }) => {
+      // A `path` replays one input of an earlier failure.
+      if (failed || runConfiguration.path) return;
+      if (rejected.length > 0)
+        throw new Error(`A precondition rejects the example ${rejected.join(' and ')}.`);
+      if (numRuns < fewestInputs)
+        throw new Error(`A property must draw at least ${fewestInputs} inputs. Take its count from runs().`);
+    },
+  };
+};

@@ -9,18 +9,18 @@ describe('the survey of a property', () => {
   };
   const options = {
     plugins: [survey],
-    numRuns: 5,
+    numRuns: 2,
     examples: [1, 2, 7, 8, 3].map((value): [number] => [value]),
   };
-  const report = /2 of 5: N is too large\nThe first is \[7\].*1 of 5: it is two/s;
+  const report = /2 of 7: N is too large\nThe first is \[7\].*1 of 7: it is two/s;
 
   it('lists all failures by kind, the most frequent first', () =>
-    assert.throws(() => fc.assert(fc.property(fc.nat(), check), options), report));
+    assert.throws(() => fc.assert(fc.property(fc.nat(1), check), options), report));
 
   it('does the same for an asynchronous property', () =>
     assert.rejects(
       fc.assert(
-        fc.asyncProperty(fc.nat(), async (value) => check(value)),
+        fc.asyncProperty(fc.nat(1), async (value) => check(value)),
         options,
       ),
       report,

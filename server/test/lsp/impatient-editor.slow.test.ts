@@ -109,6 +109,6 @@ describe('language server: an impatient editor', () => {
           await client.stop();
         }
       }),
-      { ...runs(20, 1), endOnFailure: true },
+      { ...runs(20, 2), endOnFailure: true },
     ));
 });

@@ -92,7 +92,7 @@ describe('planted secrets', function () {
               assert.match(out, /json_text/, out + err);
           }
         }),
-        { ...runs(3, 1), includeErrorInReport: true },
+        { ...runs(3, 2), includeErrorInReport: true },
       );
       desk.clear();
     });
@@ -126,7 +126,7 @@ describe('planted secrets', function () {
             client.close(uri);
           }
         }),
-        { ...runs(3, 1), includeErrorInReport: true },
+        { ...runs(3, 2), includeErrorInReport: true },
       );
       await client.stop();
     });

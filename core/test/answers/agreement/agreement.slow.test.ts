@@ -10,7 +10,7 @@ describe('the commands on one cluster', () => {
       fc.property(questions, (question) => assert.equal(contradiction(question), undefined)),
       // To shrink a cluster takes minutes: its files say enough.
       {
-        ...runs(40, 1),
+        ...runs(40, 2),
         endOnFailure: true,
         examples: [[tightRepair]],
       },

@@ -171,7 +171,7 @@ describe('bounding the losses of unequal disks', () => {
         fc.property(drawn, (one) => assert.deepEqual(answerOf(filesOf(one)), answerOf(filesOf(one, true)))),
         // In the example, a zone with two of the eleven stores has a third of the data, so it is about 64 % full.
         {
-          ...runs(10, 1),
+          ...runs(10, 2),
           endOnFailure: true,
           examples: [
             [

@@ -133,7 +133,7 @@ describe('the account of a disk', () => {
           }
         }),
         {
-          ...runs(30, 1),
+          ...runs(30, 2),
           examples: [
             [
               {

@@ -195,7 +195,7 @@ describe('one judge', () => {
     // Shrinking a cluster takes minutes, and the drawn values say enough.
     fc.assert(
       fc.property(realistic, (drawn) => assert.deepEqual(contradictions(filesOf(drawn), drawn), [])),
-      { ...runs(20, 1), endOnFailure: true, examples: [[nearLimit]] },
+      { ...runs(20, 2), endOnFailure: true, examples: [[nearLimit]] },
     );
   }).timeout(0);
 

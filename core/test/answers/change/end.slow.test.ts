@@ -298,7 +298,7 @@ describe('a ✓ for a change', () => {
         assert.deepEqual(worse, []);
       }),
       // After this scale-in, a repair within the zone fills a disk to 25 % × 3 = 75 %, just below PD's limit.
-      { ...runs(40, 1), endOnFailure: true, examples: [[{ ...usual, ...nine(0.25) }, six]] },
+      { ...runs(40, 2), endOnFailure: true, examples: [[{ ...usual, ...nine(0.25) }, six]] },
     );
     assert.ok(ticks > 0, 'no drawn change got a tick');
   }).timeout(0);

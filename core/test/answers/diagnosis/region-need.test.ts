@@ -72,9 +72,9 @@ describe('the repair that a Region needs', () => {
           const cured = regionNeedOf(cure(seen, want), region, usual);
           assert.ok(isOtherwise(cured), JSON.stringify(cured));
         }),
-        { ...runs(4000), seed: 7 },
+        { ...runs(4000, 2000), seed: 7 },
       );
-      assert.ok(met > 0, 'no such scene was drawn');
+      assert.ok(met >= 2, `only ${met} such scenes were drawn`);
     });
   }
 });

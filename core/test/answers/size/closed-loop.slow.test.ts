@@ -197,7 +197,7 @@ describe('a cluster with the nodes that size orders', () => {
 
   it('is enough for every command, and a smaller one is not', () => {
     fc.assert(fc.property(shapes, workloads, assertOrderIsEnough), {
-      ...runs(30, 1),
+      ...runs(30, 2),
       endOnFailure: true,
       examples: [[{ tikv: [2, 2, 2] }, { hotGb: 2000, coldGb: 1000, qps: 40_000, level: 'zone' }]],
     });

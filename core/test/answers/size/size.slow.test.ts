@@ -119,7 +119,7 @@ describe('stores needed', () => {
           assert.ok((value(before, name) ?? 0) <= (value(after, name) ?? 0), name);
         }
       }),
-      runs(40, 1),
+      runs(40, 2),
     );
   });
 

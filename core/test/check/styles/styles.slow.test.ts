@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
+import { cached } from '#core/base/collections/maps';
 import { randomStream } from '#core/base/random';
 import { parseFile } from '#core/base/text/parse';
 import { exampleFiles } from '#core/check/example-files';
@@ -103,6 +104,9 @@ const ofYaml = ({ changes }: Offered) => changes.every(({ path }) => path.endsWi
 
 const counts = { plain: 0, styled: 0 };
 
+/** The edits for the plain form of the files of one test, which all its styles share. */
+const plainEdits = new Map<string, (Offered & { readonly effect: ReturnType<typeof effectOf> })[]>();
+
 /** Checks each edit that is offered for the files in a style against those for their plain form. */
 function compare(
   offer: (files: readonly InputFile[]) => Offered[],
@@ -113,12 +117,15 @@ function compare(
   const plainFiles = inStyle(files, plainStyle, 0).map((file) =>
     style.json ? { ...file, text: file.text.replace(/^# regionwise.*\n/gm, '') } : file,
   );
-  const plain = offer(plainFiles)
-    .filter(ofYaml)
-    .map((one) => ({ ...one, effect: effectOf(one) }));
+  const plain = cached(plainEdits, JSON.stringify([offer.name, plainFiles]), () =>
+    offer(plainFiles)
+      .filter(ofYaml)
+      .map((one) => ({ ...one, effect: effectOf(one) })),
+  );
   const styled = offer(inStyle(files, style, seed)).filter(ofYaml);
   counts.plain += new Set(plain.map(({ kind }) => kind)).size;
   counts.styled += new Set(styled.map(({ kind }) => kind)).size;
+  fc.pre(styled.length > 0);
   for (const one of styled) {
     const shown = [
       `${one.kind}: ${one.title}`,
@@ -158,27 +165,29 @@ function assertSameStyle({ before, after }: Offered['changes'][number], style: S
 }
 
 describe('an edit does the same in every style of YAML', () => {
+  afterEach(() => plainEdits.clear());
+
   for (const { code, example } of pagesOf(documentedRules)) {
     const files = exampleFiles(example, example.bad);
     if (!files.every(hasPlainForm) || !offeredFixes(files).some(ofYaml)) continue;
     it(`the fixes for the example of ${code} have the same effect`, () =>
       fc.assert(
         fc.property(styles, fc.nat(), (style, seed) => compare(offeredFixes, files, style, seed)),
-        runs(3, 1),
+        runs(3, 2),
       ));
   }
 
   it('the fixes for random clusters have the same effect', () =>
     fc.assert(
       fc.property(drawnClusters, styles, fc.nat(), (...drawn) => compare(offeredFixes, ...drawn)),
-      runs(60, 1),
+      runs(60, 2),
     ));
 
   it('Apply, Add to topology and the chips have the same effect', () => {
     const clusters = fc.oneof(drawnClusters, fc.constantFrom(...samples));
     fc.assert(
       fc.property(clusters, styles, fc.nat(), (...drawn) => compare(offeredButtons, ...drawn)),
-      runs(15, 1),
+      runs(15, 2),
     );
   });
 

@@ -89,6 +89,6 @@ const nearLimit: Shape = {
 describe('a proposal of new nodes', () => {
   it('has the same answers as a scale-out file, as a second topology, by hand and by Apply', function () {
     this.timeout(0);
-    fc.assert(fc.property(shapes, assertLaw), { ...runs(30, 1), examples: [[nearLimit]] });
+    fc.assert(fc.property(shapes, assertLaw), { ...runs(30, 2), examples: [[nearLimit]] });
   });
 });

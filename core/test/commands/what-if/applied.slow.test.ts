@@ -2,10 +2,12 @@ import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { render } from '#core/base/messages/message';
+import { unpublished } from '#core/base/messages/rendered';
 import { toEnd } from '#core/base/steps';
 import { openWithFlags, size, sizeAnswer } from '#core/commands/size';
 import { survive } from '#core/commands/survive';
 import type { Wanted } from '#core/generate/what-if/control-definition';
+import { remarksOf } from '#core/model/results/statements/remark';
 import { isWorse } from '#core/model/results/verdict';
 import { sizeLines } from '#core/present/summaries/size/lines';
 import type { InputFile } from '#core/workspace/files';
@@ -142,7 +144,12 @@ describe('What if, once it is applied', function () {
           size(applied, { language: 'en', today }),
         ];
         assert.ok(survived.ok && sized.ok && quick !== null);
-        assert.deepEqual(survival, survived.result.outcome);
+        // A preview gives the verdict of `survive` with its assumptions, and leaves the reason to that command.
+        const [previewed, answered] = [survival, survived.result.outcome].map((outcome) => ({
+          ...outcome,
+          [unpublished]: remarksOf(outcome).filter(({ id }) => id === 'assumes'),
+        }));
+        assert.deepEqual(previewed, answered);
         const { needs, figures, ...whole } = quick;
         // A preview does not try the other options, so it has the words of `size` before that has tried them.
         const proposal = openWithFlags(applied, { language: 'en' });

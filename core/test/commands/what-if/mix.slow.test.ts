@@ -260,6 +260,6 @@ describe('the recommended option', () => {
       assert.ok(lasting.length > 0, 'a mix lasts');
       assert.ok((option.costPerMonth ?? Number.NaN) <= least + 1, `${option.title} costs more than ${least}`);
     };
-    fc.assert(fc.property(twoShortages, law), { ...runs(6, 1), endOnFailure: true });
+    fc.assert(fc.property(twoShortages, law), { ...runs(6, 2), endOnFailure: true });
   }).timeout(0);
 });

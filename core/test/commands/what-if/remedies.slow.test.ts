@@ -193,7 +193,7 @@ describe('following the advice of size gives a ✓', () => {
       text: path.includes('.plan') ? `${text}prices: { node: 1000 USD/month }\n` : text,
     }));
     fc.assert(fc.property(measured, assertAdviceWorks), {
-      ...runs(10, 1),
+      ...runs(10, 2),
       endOnFailure: true,
       examples: [[nearLimit]],
     });

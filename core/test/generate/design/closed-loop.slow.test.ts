@@ -149,7 +149,7 @@ describe('the recommended design for random requirements', function () {
   this.timeout(600_000);
 
   const seed = Number(process.env.SEED ?? 1);
-  for (const wish of fc.sample(wishes, { ...runs(10), seed, examples: [nearLimit] }))
+  for (const wish of [nearLimit, ...fc.sample(wishes, { ...runs(10), seed })])
     it(`holds in the other commands, and more costs no less: ${Object.values(wish).join(' ')}`, () => {
       const { cheapest, recommended, files, all } = offersFor(wish);
       for (const [design, own] of all) assertSameFigures(design, own);

@@ -217,9 +217,10 @@ hardware: { default: { disk: 1 TB } }\nhosts: { 10.1.0.1: { disk: ${ownDisk} } }
       neighbour: 'monitoring',
       neighbourHost: '10.1.0.1',
     } as const;
-    for (const gigabytes of [4800, 4895, 5200])
-      fc.assert(property, { numRuns: 1, examples: [[{ ...smallDisk, machines: [5, 4, 4], gigabytes }]] });
-    fc.assert(property, runs(50));
+    fc.assert(property, {
+      ...runs(50),
+      examples: [4800, 4895, 5200].map((gigabytes) => [{ ...smallDisk, machines: [5, 4, 4], gigabytes }]),
+    });
   });
 });
 

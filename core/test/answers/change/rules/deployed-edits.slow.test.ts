@@ -88,6 +88,6 @@ describe('a deployed edit', function () {
         assertHasWay('back', deployed.result, start);
         assertHasWay('on', deployed.result, next.result);
       }),
-      { ...runs(40, 1), examples: [[nearLimit, 'leaders zone=z1', 'leaders zone=z2']] },
+      { ...runs(40, 2), examples: [[nearLimit, 'leaders zone=z1', 'leaders zone=z2']] },
     ));
 });

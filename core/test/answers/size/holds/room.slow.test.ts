@@ -143,7 +143,7 @@ describe('the room on TiKV’s disks', () => {
           assertVerdictTurns(zones, { labels, isolation, tikv, plan: { objectives: { survive, repair } } }),
       ),
       {
-        ...runs(80, 1),
+        ...runs(80, 2),
         examples: [
           [
             [
