@@ -5,9 +5,12 @@
 
 import { atLeast } from '../../base/facts/versions';
 import { tr } from '../../base/messages/message';
-import type { Pair } from '../../base/text/tree/node';
+import { removePair } from '../../base/text/edit/edit';
+import { removeTomlKey } from '../../base/text/edit/toml-edit';
+import type { MapNode, Pair } from '../../base/text/tree/node';
 import { asMap } from '../../base/text/tree/walk';
 import { findAll } from '../../input/formats/keys';
+import { tomlSourceScalarOf } from '../../input/formats/operator/config/config';
 import { configPlace, podSetsOf } from '../k8s/pod-sets';
 import { related, safeFix } from '../messages';
 import type { Fix, Rule } from '../rule';
@@ -21,7 +24,8 @@ export const serviceAddr: Rule = {
     const [firstPod] = context.ofRole('tiflash');
     if (cluster.kind !== 'tidbcluster' || firstPod === undefined) return;
     const { value: version, at: versionAt, origin } = cluster.version;
-    const addressSettings = findAll(asMap(firstPod.config), 'flash.service_addr');
+    const config = asMap(firstPod.config);
+    const addressSettings = findAll(config, 'flash.service_addr');
     const args = { version };
     // The topic is a key in the JSON result that says what a finding is about.
     const topic = 'tiflash/service-addr';
@@ -38,7 +42,7 @@ export const serviceAddr: Rule = {
         template: messages.remove,
         args,
         related: [related(versionAt, tr('The version.'))],
-        fixes: removeLineFix(pair),
+        fixes: config ? removalFixes(config, pair) : [],
         topic,
       };
     }
@@ -54,12 +58,13 @@ const messages = {
   ),
 };
 
-/** Returns a fix that removes the setting's line. Returns no fix if anything else is on that line. */
-function removeLineFix(pair: Pair): Fix[] {
-  const { block, from, to } = pair;
-  const start = block.text.lastIndexOf('\n', from - 1) + 1;
-  const end = block.text.indexOf('\n', to);
-  if (end < 0 || block.text.slice(start, end).trim() !== block.text.slice(from, to)) return [];
-  const edit = { at: { block, from: start, to: end + 1 }, newText: '' };
-  return safeFix(tr('Remove flash.service_addr'), {}, [edit]);
+/** Returns a fix that removes the setting from a configuration in TOML or in YAML. */
+function removalFixes(config: MapNode, pair: Pair): Fix[] {
+  const tomlScalar = tomlSourceScalarOf(config);
+  // In YAML, the pair is in the configuration itself if its key is dotted, and otherwise below `flash`.
+  const maps = [config, ...findAll(config, 'flash').flatMap(({ value }) => asMap(value) ?? [])];
+  const edits = tomlScalar
+    ? removeTomlKey(tomlScalar, ['flash', 'service_addr'])
+    : maps.flatMap((map) => removePair(map, pair));
+  return safeFix(tr('Remove flash.service_addr'), {}, edits);
 }
