@@ -273,7 +273,6 @@ function measuredAnew(today: Realistic, changed: State): InputFile[] {
 
 describe('a ✓ for a change', () => {
   it('means that the change makes no condition of size or survive worse', () => {
-    let ticks = 0;
     const conditionsOf = (files: readonly InputFile[]) =>
       Object.entries({
         size: resultOf(size(files, options)),
@@ -286,8 +285,7 @@ describe('a ✓ for a change', () => {
         // Nobody has a dump of the end to ask the other commands with.
         const today = { ...drawn, dump: undefined, largeMachine: undefined };
         const { outcome, steps } = planOf(today, changed);
-        if (outcome.status !== 'ok' || steps.length === 0) return;
-        ticks++;
+        fc.pre(outcome.status === 'ok' && steps.length > 0);
         const before = new Map(conditionsOf(filesIn(today)));
         // Where nodes are ordered, `lasts` is not judged: the order is the worse form of the same fault.
         const nodes = before.get('size nodes') ?? 'ok';
@@ -300,6 +298,5 @@ describe('a ✓ for a change', () => {
       // After this scale-in, a repair within the zone fills a disk to 25 % × 3 = 75 %, just below PD's limit.
       { ...runs(40, 2), endOnFailure: true, examples: [[{ ...usual, ...nine(0.25) }, six]] },
     );
-    assert.ok(ticks > 0, 'no drawn change got a tick');
   }).timeout(0);
 });

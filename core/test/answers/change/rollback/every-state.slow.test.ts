@@ -103,7 +103,11 @@ describe('every state of a plan and of its rollback', () => {
       this.timeout(0);
       const planned: boolean[] = [];
       fc.assert(
-        fc.property(changes(), (drawn) => void planned.push(judge(drawn))),
+        fc.property(changes(), (drawn) => {
+          const hasPlan = judge(drawn);
+          planned.push(hasPlan);
+          fc.pre(hasPlan);
+        }),
         runs(15),
       );
       assert.ok(
