@@ -59,9 +59,9 @@ export function withEdits(
   for (const text of edits) {
     if (!proposal.ok) break;
     const edit = parseEdit(text);
-    proposal = edit.ok
-      ? (misplacedCount(proposal.result, edit.result) ?? withEdit(proposal.result, edit.result, language))
-      : edit;
+    const slip: Result<Proposal> | undefined =
+      edit.ok && edit.result.kind === 'add' ? misplacedCount(proposal.result, edit.result) : undefined;
+    proposal = slip ?? (edit.ok ? withEdit(proposal.result, edit.result, language) : edit);
     if (!proposal.ok) return refused(messages.badEdit, refusedEdit(text, proposal.problem));
   }
   return proposal;

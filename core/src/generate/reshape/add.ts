@@ -10,7 +10,6 @@ import { componentNames, componentOf, instancesOf } from '../../model/sizing/com
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { descriptionOf } from '../../workspace/proposal/proposal';
 import { kubernetesSize } from '../what-if/sizes';
-import type { ClusterEdit } from './cluster-edit';
 import { type EditLocation, nodesIn, readPlace } from './locations';
 import { adding, chosenMachines, podZoneRefusal } from './machines';
 import { changed } from './steps';
@@ -30,8 +29,11 @@ const messages = {
  * Refuses `add tikv 3`, unless a zone has that name. It is for an edit that has just been typed, because a stored
  * alternative may have created its zone in this way.
  */
-export function misplacedCount(proposal: Proposal, edit: ClusterEdit) {
-  if (edit.kind !== 'add' || edit.place === undefined || !/^\d+$/.test(edit.place)) return undefined;
+export function misplacedCount(
+  proposal: Proposal,
+  edit: { readonly component: Component; readonly place?: string },
+) {
+  if (edit.place === undefined || !/^\d+$/.test(edit.place)) return undefined;
   const place = readPlace(descriptionOf(proposal), edit.place);
   return place.ok && nodesIn(descriptionOf(proposal), place.result).length > 0
     ? undefined
