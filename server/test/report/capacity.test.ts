@@ -117,7 +117,7 @@ describe('the capacity in the report', () => {
       ['10.9.0.1', '10.9.0.2'],
       'unknown: Survives the loss of any one zone, if enough TiFlash nodes are elsewhere',
     ],
-    [['10.0.1.2'], 'warning: Survives the loss of any one zone, but TiFlash queries fail'],
+    [['10.0.1.2'], 'warning: Survives the loss of any one zone, but some losses make TiFlash queries fail'],
     [[], 'ok: Survives the loss of any one zone'],
   ] as const)
     it(`gives the objective the mark of the verdict, with ${hosts.length} TiFlash`, () => {

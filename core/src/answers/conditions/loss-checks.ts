@@ -37,6 +37,7 @@ import { tiflashAssumptions } from './tiflash';
 const messages = {
   but: tr('{headline}, but {why}'),
   butAlone: tr('Survives, but {why}'),
+  someFailTiflash: tr('some losses make TiFlash queries fail'),
   elsewhere: {
     ...tr('{headline}, if enough TiFlash nodes are elsewhere'),
     short: tr('TiFlash’s location is unknown'),
@@ -132,7 +133,10 @@ export function lossChecks(described: Description, losses: readonly WordedLoss[]
         trouble: { ...trouble('unknown', ...headlines), likelyHolds: probablyHolds(likelyOutcome) },
       };
     }
-    const headlines = headlinesOf(breach, loss);
+    const isHarmless = (other: WordedLoss) => !conditionBreaches.some((one) => one.loss === other);
+    const sparesSome =
+      loss.level !== undefined && losses.some((other) => other.level === loss.level && isHarmless(other));
+    const headlines = headlinesOf(breach, loss, sparesSome);
     // A loss that stops the whole cluster beats another of its level that takes only a part of the data offline.
     const isOutdone =
       breach.cause === 'offline' &&
@@ -157,13 +161,19 @@ export function lossChecks(described: Description, losses: readonly WordedLoss[]
 
 /**
  * Returns the headlines of a breach. For a warning, and for a doubt about TiFlash or the room, they still say "Survives …",
- * followed by "but …" or "if …".
+ * followed by "but …" or "if …". `sparesSome` says that other losses of the same level have no such breach.
  */
-function headlinesOf(breach: Breach, { survives, breaks }: WordedLoss): readonly Message[] {
+function headlinesOf(
+  breach: Breach,
+  { survives, breaks }: WordedLoss,
+  sparesSome: boolean,
+): readonly Message[] {
   const { status, cause, why } = breach;
   if (breach.guess?.isProbable) return [why];
+  // After "any one host", the plain reason would blame every host.
+  const whyOfLevel = sparesSome && cause === 'no-tiflash' ? message(messages.someFailTiflash) : why;
   const qualifiedHeadlines = (withHeadline: Template, withoutHeadline: Template) => [
-    ...survives.map((headline) => message(withHeadline, { headline, why })),
+    ...survives.map((headline) => message(withHeadline, { headline, why: whyOfLevel })),
     message(withoutHeadline, { why }),
   ];
   if (status === 'warning' || cause === 'unknown-room')

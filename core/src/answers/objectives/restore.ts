@@ -39,9 +39,10 @@ const messages = {
     ...tr('With the replay of a day’s log, a restore takes about {got} (goal {wanted})'),
     short: tr('With the log, a restore takes about {got}'),
   },
-  allowReplay: tr(
-    'Set objectives.restore to {time}, so that it allows for the replay. The snapshot alone takes about {snapshot}, and more frequent snapshots leave less log to replay.',
+  moreSnapshots: tr(
+    'To meet the goal, take a snapshot every {interval}, which leaves less log to replay. If you stay with daily snapshots, set objectives.restore to {time}.',
   ),
+  allowReplay: tr('Even hourly snapshots leave too much log to replay, so set objectives.restore to {time}.'),
   data: tr('The amount of data to restore is unknown'),
 };
 
@@ -81,7 +82,8 @@ export function judgeRestore(described: Description, month: number): ObjectiveJu
     const template = growing.data(month, 'mid') > 1 ? messages.lateInMonth : messages.late;
     return { status: 'missed', cause: 'capacity', message: message(template, args) };
   }
-  const ofReplay = replayCaveat(restoreSeconds * 1000, mid('replay_time') * 1000, goalMs);
+  const logHours = Math.min(24, mid('log_retention') / 3600);
+  const ofReplay = replayCaveat(restoreSeconds * 1000, mid('replay_time') * 1000, logHours, goalMs);
   const fullestStoreBytes = mid('snapshot_bytes') * mid('fullest_store_share');
   // The fullest store must write all its bytes in the time that remains after the restore's start-up.
   const neededBandwidth = fullestStoreBytes / (goalSeconds - mid('restore_start')) / mid('bulk_write_share');
@@ -128,10 +130,11 @@ function judgeSpace(described: Description, month: number): ObjectiveJudgement |
   };
 }
 
-/** Returns a warning if the goal is met only without the replay of the log, with a goal that would be met. */
+/** Returns a warning if the goal is met only without the replay of the log, with the snapshots or the goal that would do. */
 function replayCaveat(
   restoreMs: number,
   replayMs: number,
+  logHours: number,
   goalMs: number,
 ): Pick<ObjectiveJudgement, 'caveat' | 'cure'> {
   const totalMs = restoreMs + replayMs;
@@ -139,11 +142,13 @@ function replayCaveat(
   // The advised goal is a whole hour, or else a multiple of five minutes.
   const stepMs = totalMs > 3_600_000 ? 3_600_000 : 300_000;
   const [got, wanted] = [printDuration(totalMs), printDuration(goalMs)];
+  // `replayMs` is for the log of `logHours`. These are the whole hours of log for which the goal leaves time.
+  const hours = Math.floor((logHours * (goalMs - restoreMs)) / replayMs);
   return {
     caveat: trouble('warning', message(messages.replay, { got, wanted })),
-    cure: message(messages.allowReplay, {
+    cure: message(hours >= 1 ? messages.moreSnapshots : messages.allowReplay, {
       time: printDuration(stepMs * Math.ceil(totalMs / stepMs), 'exact'),
-      snapshot: printDuration(restoreMs),
+      interval: printDuration(hours * 3_600_000, 'exact'),
     }),
   };
 }

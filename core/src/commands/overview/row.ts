@@ -32,6 +32,7 @@ const noFigures = {
   survival: null,
   diskUse: null,
   diskStatus: null,
+  diskLimit: null,
   usedBytes: null,
   stores: null,
   enoughUntil: null,
@@ -122,6 +123,8 @@ function sizeFigures(size: SizeResult, purchases: readonly PurchaseLine[]): Part
   if (size.unread) return {};
   const { needs, outcome, billToday, currency = 'USD', today } = size;
   const disks = storeDisks(size);
+  // The limit takes a search, and only a marked disk needs it.
+  const limit = disks.status && size.headroom.data;
   const [enoughUntil = null] = purchases.flatMap(({ neededBy }) => neededBy ?? []).sort();
   const enough = isEnough(needs);
   const isOpen = capacityConditions.some((what) => markOf(size, what) === 'unknown');
@@ -129,6 +132,7 @@ function sizeFigures(size: SizeResult, purchases: readonly PurchaseLine[]): Part
   return {
     diskUse: disks.share ?? null,
     diskStatus: disks.status ?? null,
+    diskLimit: (limit?.resource === 'disk-space' && limit.fill) || null,
     usedBytes: disks.usedBytes ?? null,
     enoughUntil,
     capacity: isShort ? 'short' : size.holdings ? 'no-workload' : enough && !isOpen ? 'enough' : 'unknown',

@@ -1,6 +1,7 @@
 /** Describes how long the first import, a backup and a restore take, for the `size` and `design` commands. */
 
-import { formatIn, type Language, render, tr } from '../../base/messages/message';
+import { formatIn, type Language, type Message, message, render, tr } from '../../base/messages/message';
+import { paragraph } from '../../base/messages/punctuation';
 import { printDuration } from '../../base/units/print';
 import type { Duration } from '../../model/results/size-result';
 
@@ -12,7 +13,27 @@ const messages = {
   range: tr('{mid} ({low}–{high})'),
 };
 
-/** Words the durations. Returns nothing if one of the first three is missing, as when the amount of data is unknown. */
+const briefly = {
+  backup: tr('A backup takes about {time}.'),
+  restore: tr('Restoring a snapshot takes about {time}.'),
+  replay: tr('Replaying a day of the log adds about {time}.'),
+};
+
+/** Words the middle estimates for a first screen. If the restore is in trouble, the backup is left out. */
+export function recoveryText(
+  durations: readonly Duration[],
+  isRestoreInTrouble: boolean,
+): Message | undefined {
+  const sentences = (['backup', 'restore', 'replay'] as const).flatMap((what) => {
+    const ms = durations.find((one) => one.what === what)?.ms.mid;
+    return ms === undefined || (what === 'backup' && isRestoreInTrouble)
+      ? []
+      : message(briefly[what], { time: printDuration(ms) });
+  });
+  return sentences.length > 0 ? paragraph(sentences) : undefined;
+}
+
+/** Words the durations with their ranges. Returns nothing if one of the first three is missing, as when the amount of data is unknown. */
 export function durationRemark(durations: readonly Duration[], language: Language): string[] {
   const hasReplay = durations.some(({ what }) => what === 'replay');
   if (durations.length < (hasReplay ? 4 : 3)) return [];

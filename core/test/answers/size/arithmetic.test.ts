@@ -35,6 +35,16 @@ describe('the arithmetic of a count', () => {
     assert.match(text, /Why 9 TiKV: disk space.*3 TiKV keep no room for a repair/s);
   });
 
+  // Without `isolation-level`, PD may also use the other zones.
+  for (const [isIsolated, disks] of [
+    [true, /the other disks of its zone to 90 %/],
+    [false, /the other disks to an average of/],
+  ] as const)
+    it(`says which disks a repair fills ${isIsolated ? 'with' : 'without'} isolation`, () => {
+      const plan = `workload: { sizeOnDisk: ${isIsolated ? 2.7 : 4.4} TB }`;
+      assert.match(`${tikvOf({ ...six, isIsolated }, plan).basis?.sentence}`, disks);
+    });
+
   it('counts in disks if only their fill is known', () => {
     const answer = size(threeZones('observed: { storeUsed: 75 % }'));
     const { total = 0, headings = [] } = (answer.ok && answer.result.needs[0]?.basis) || {};
@@ -57,8 +67,8 @@ describe('the arithmetic of a count', () => {
       return typeof cell === 'string' ? cell : cell?.text;
     };
     assert.deepEqual(['workload: { data: 100 GB }', 'observed: { storeUsed: 20 GB }'].map(needsCell), [
-      '6 for the data',
-      '6 for the data',
+      '6 are enough for the data',
+      '6 are enough for the data',
     ]);
   });
 });

@@ -170,6 +170,15 @@ describe('the replay of a log backup', () => {
     it(`makes a goal of ${goal} ${status}`, () => {
       const { outcome, cure } = sized(withLog(goal));
       assert.equal(outcome.status, status);
-      assert.equal(/objectives\.restore to (.*?),/.exec(`${cure?.title}`)?.[1], advised);
+      assert.equal(/objectives\.restore to (.*?)\./.exec(`${cure?.title}`)?.[1], advised);
     });
+
+  // A goal of 2 h leaves 0.73 h, in which 24 h × 0.73 ÷ 1.61 = 10.9 h of log are replayed. One of 78 min leaves 0.03 h.
+  for (const [goal, backups, advice] of [
+    ['2 h', 'log: 7 days', /^To meet the goal, take a snapshot every 10 h/],
+    ['2 h', 'log: 12 h', /^To meet the goal, take a snapshot every 10 h/],
+    ['78 min', 'log: 7 days', /^Even hourly snapshots/],
+  ] as const)
+    it(`advises snapshots first if they can meet a goal of ${goal} with ${backups}`, () =>
+      assert.match(`${sized(withLog(goal, 6, backups)).cure?.title}`, advice));
 });

@@ -2,12 +2,14 @@
 
 import { groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
+import { isMachineLevel } from '../../../input/cluster/level-names';
 import { type Fleet, nodeCount } from '../../../model/capacity/fleet';
 import { judgedUsages, type Shortfall } from '../../../model/capacity/judge';
 import { repairWayOf } from '../../../model/capacity/losses/repair-way';
 import { isBeyond, itemizedUsagesOf, loadsOf, type Usage } from '../../../model/capacity/usage';
 import type { Description } from '../../../model/description/describe';
 import { withoutGuessedDisks } from '../../../model/disks/account/stated-disks';
+import { levelName } from '../../../model/results/names';
 import type { Component } from '../../../model/results/resource';
 import type { Work } from '../../../model/sizing/work';
 import { lostLevelOf } from '../needs';
@@ -23,6 +25,8 @@ export interface FleetUse {
   readonly lost: string | undefined;
   /** True if `use` is the mean of the disks that a repair may use. PD fills those nearest to the lost store first. */
   readonly isMean: boolean;
+  /** The level that a repair stays within, such as `zone`. Undefined if it may use the disks of all stores. */
+  readonly within: string | undefined;
   /** The demand of all nodes in the month of the row, and today. */
   readonly total: number;
   readonly totalToday: number;
@@ -52,14 +56,16 @@ export function fleetUses(described: Description, fleet: Fleet, month: number): 
             ({ amount, perNode }) => amount + perNode * count,
           ),
         );
+      const lost = failure === undefined ? undefined : lostIn(described, component, failure);
       return {
         described,
         count,
         allUp: Math.max(...cases.filter((one) => one.failure === undefined).map(useOf), useOf(cases[0])),
         use: useOf(worst),
         worst,
-        lost: failure === undefined ? undefined : lostIn(described, component, failure),
+        lost,
         isMean: isMeanAfterRepair(described, fleet, worst),
+        within: repairLevelOf(described, fleet, worst, lost),
         total: totalIn(month),
         totalToday: totalIn(0),
       };
@@ -77,6 +83,26 @@ function isMeanAfterRepair({ demand }: Description, { rules }: Fleet, usage: Sho
   // Where `isolation-level` keeps a repair in one zone, the use is that of the fullest zone, above the mean of all.
   const isIsolated = rules.every((rule) => rule.component !== component || rule.isolationLevel !== '');
   return !(isIsolated && use > meanMargin * mean);
+}
+
+/** A repair stays within a zone if each zone holds one replica, and the rule or the plan file keeps it that way. */
+function repairLevelOf(
+  { demand: { subject } }: Description,
+  { groups, rules }: Fleet,
+  { component, resource }: Shortfall,
+  lost: string | undefined,
+): string | undefined {
+  const [rule, otherRule] = rules.filter((one) => one.component === component);
+  if (resource !== 'disk-space' || component !== 'tikv' || rule === undefined || otherRule) return undefined;
+  const locations = groups
+    .filter((group) => nodeCount([group], component) > 0)
+    .map(({ location }) => location);
+  const [key] = locations[0]?.keys() ?? [];
+  if (key === undefined || !(lost === 'store' || (lost === 'machine' && !isMachineLevel(key))))
+    return undefined;
+  const isKept = repairWayOf(subject) === 'in-place' || rule.isolationLevel === key;
+  const domains = new Set(locations.map((location) => location.get(key)));
+  return isKept && domains.size > 1 && domains.size === subject.replicas ? levelName(key) : undefined;
 }
 
 function lostIn(described: Description, component: Component, failure: string): string {

@@ -101,6 +101,7 @@ const comparisons = {
   disks: tr('The data would fill the fullest disk to {uses}.'),
   overfull: tr('The data does not fit on the disks with {nodes}.'),
   repaired: tr('Repairing a lost {lost} would fill the other disks to {uses}.'),
+  repairedWithin: tr('Repairing a lost {lost} would fill the other disks of its {level} to {uses}.'),
   repairedMean: tr('Repairing a lost {lost} would fill the other disks to an average of {uses}.'),
   load: tr('The busiest {name} would need {uses}.'),
   afterLoss: tr('After the loss of one {lost}, the busiest {name} would need {uses}.'),
@@ -128,12 +129,11 @@ export function comparingSentence(
     const isOverfull = resource === 'disk-space' && !lost && before.use > 1 && total <= totalToday;
     if (isOverfull && rows.length === 1 && rows[0] === before)
       return message(comparisons.overfull, { nodes: nameOf(before) });
+    const [level, ...otherLevels] = new Set(rows.map(({ within }) => within));
+    const repaired = level && otherLevels.length === 0 ? comparisons.repairedWithin : comparisons.repaired;
     const [allUp, afterLoss] =
       resource === 'disk-space'
-        ? [
-            comparisons.disks,
-            rows.some(({ isMean }) => isMean) ? comparisons.repairedMean : comparisons.repaired,
-          ]
+        ? [comparisons.disks, rows.some(({ isMean }) => isMean) ? comparisons.repairedMean : repaired]
         : [comparisons.load, comparisons.afterLoss];
     const [first = '', second] = rows.map((row, index) => {
       const share = printShare(row.use, 'rough');
@@ -149,6 +149,7 @@ export function comparingSentence(
     });
     return message(lost ? afterLoss : allUp, {
       lost: lost ?? '',
+      level: level ?? '',
       name: countedName(component, 1),
       uses: second ? message(comparisons.both, { first, second }) : first,
     });

@@ -38,7 +38,7 @@ const messages = {
     'PD stops filling a disk at {limit}, and TiKV’s placeholder file takes {placeholder}. That leaves {rest}.',
   ),
   inMysql: tr('With {count} replicas, {total} on disk hold {range} of MySQL data, depending on compression.'),
-  raftLog: tr('The Raft log takes about {bytes} of each disk.'),
+  raftLog: tr('The {total} include the Raft log, which takes about {bytes} of each disk.'),
   oneInMysql: tr('{total} on disk are {range} in MySQL.'),
 };
 
@@ -133,14 +133,18 @@ function leavesAllToOneStore({ found, fullest }: Room): boolean {
 export function mysqlSentence({ demand }: Description, { usedBytes, allUp, found }: Room): Message {
   const { family } = dataUnitOf(demand);
   const count = printNumber(replicasOn(allUp));
+  const total = printMostBytes(usedBytes, family);
   const sentence = message(count === '1' ? messages.oneInMysql : messages.inMysql, {
-    total: printMostBytes(usedBytes, family),
+    total,
     count,
     range: printBytesRange(inMysql(found), family),
   });
   const logBytes = diskWorkOf(found.demand, 'tikv')?.perNode?.mid ?? 0;
   if (logBytes * sum(allUp.map((disks) => disks.count)) <= notableLogShare * usedBytes) return sentence;
-  return paragraph([sentence, message(messages.raftLog, { bytes: printBytes(logBytes, family, 'rough') })]);
+  return paragraph([
+    sentence,
+    message(messages.raftLog, { total, bytes: printBytes(logBytes, family, 'rough') }),
+  ]);
 }
 
 function repairEffect(

@@ -21,6 +21,7 @@ import { dataRange, dataUnitOf } from '../../../model/sizing/data-unit';
 import { knowsLoad } from '../../../model/sizing/demand';
 import { reserveNotes, reserveShortageOf } from '../../conditions/reserve-shortage';
 import { unreadForCounts } from '../../conditions/unread';
+import { qpsLimitOf } from '../headroom';
 import { dataArithmetic, namesOf, qpsArithmetic } from './arithmetic';
 import { type AssumedValue, nodesWithoutCores, storesWithoutDisk } from './assumed-hardware';
 import { fillAdvice, mysqlSentence } from './fill-limits';
@@ -36,8 +37,9 @@ const messages = {
     '{name}’s {resource} sets the QPS. Expect {low} with heavy queries, and {high} with simple ones.',
   ),
   setsQpsFromNone: tr(
-    '{name}’s {resource} sets the QPS. Expect {high} with simple queries. At the worst estimate, the cluster has no room for any queries.',
+    '{name}’s {resource} sets the QPS. Expect {high} with simple queries. At the worst estimate, {scarce} runs out and leaves no room for queries.',
   ),
+  scarce: tr('{name}’s {resource}'),
   setsExactQps: tr('{name}’s {resource} sets the QPS.'),
   onDisk: tr('{bytes} on disk'),
   holds: tr('Room for {amount}'),
@@ -209,11 +211,13 @@ function qpsWords(described: Description, server: 'tikv' | 'tidb'): HoldingWords
   const figure = message(messages.serves, { range: amount });
   const arithmetic = qpsArithmetic(equipped, limit);
   const [low, high] = [printQps(limit.most.low), printQps(limit.most.high)];
-  const ranged = limit.most.low === 0 ? messages.setsQpsFromNone : messages.setsQps;
+  const scarce = limit.most.low === 0 ? qpsLimitOf(equipped)?.usageAtWorst() : undefined;
+  const ranged = scarce ? messages.setsQpsFromNone : messages.setsQps;
   const why = [
     message(low === high ? messages.setsExactQps : ranged, {
       low: printWholeQps(limit.most.low),
       high: printWholeQps(limit.most.high),
+      scarce: scarce ? message(messages.scarce, namesOf(scarce)) : '',
       ...namesOf(limit),
     }),
   ];

@@ -36,6 +36,8 @@ export interface FoundLimit {
   readonly way: RepairWay;
   /** The use that reaches its limit first. */
   readonly usage: Shortfall;
+  /** Returns the use that sets the low end of the limit. It may be of another resource than `usage`. */
+  readonly usageAtWorst: () => Shortfall;
   /** The demand at which `usage` was found, which is within 0.5 % of the limit. */
   readonly demand: Demand;
   /** The limit divided by the quantity in `demand`. */
@@ -88,12 +90,13 @@ export function searchLimit(described: Description, search: LimitSearch): FoundL
   const found = (most: number, at: Trial, usage: Shortfall, lines: readonly UseLine[]): FoundLimit => ({
     limit: {
       most: lazyInterval((end) =>
-        Number((end === 'mid' ? most : atEnd(described, at, lines, end, way)).toPrecision(4)),
+        Number((end === 'mid' ? most : atEnd(described, at, lines, end, way).most).toPrecision(4)),
       ),
       today: search.today || null,
       component: usage.component,
       resource: usage.resource,
     },
+    usageAtWorst: () => atEnd(described, at, lines, 'low', way).usage ?? usage,
     ...{ way, usage, demand: at.demand, scale: most / at.value, slack: 1 },
   });
   const growingKeys = new Set<string>();
@@ -173,14 +176,14 @@ function explaining(first: UseLine, lines: readonly UseLine[]): Shortfall {
   return (lines.find(isAlike) ?? first).usage;
 }
 
-/** Returns the limit at one end of its range. The high end of the uses gives the low end of the limit. */
+/** Returns the limit at one end of its range, and the use that sets it. The high end of the uses gives the low end of the limit. */
 function atEnd(
   described: Description,
   near: Trial,
   lines: readonly UseLine[],
   end: IntervalEnd,
   way: RepairWay,
-): number {
+): { most: number; usage: Shortfall | undefined } {
   const usagesAtEnd = usagesOf(described, near.demand, end === 'low' ? 'high' : 'low', way);
   // The factor by which a use at that end differs from its middle estimate.
   const factorOf = (key: string) => useOf(usagesAtEnd.get(key)) / useOf(near.usages.get(key)) || 1;
@@ -197,7 +200,9 @@ function atEnd(
       ? (quantityAtLimit(1) * limitOf(even)) / even.quantityAtLimit(1)
       : quantityAtLimit(factorOf(key));
   };
-  return Math.min(...lines.map(limitOf));
+  const limits = lines.map(limitOf);
+  const most = Math.min(...limits);
+  return { most, usage: lines[limits.indexOf(most)]?.usage };
 }
 
 function hasGrowingLog({ sheet }: Demand): boolean {

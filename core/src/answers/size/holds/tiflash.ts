@@ -26,8 +26,7 @@ const messages = {
   perTerabyte: tr('{bytes} in S3 per TB of tables'),
   cache: tr('{bytes} of cache'),
   replicas: tr('The number of TiFlash replicas is assumed to be {count} for each table.'),
-  bucket: tr('S3: {bytes} for each TB of tables'),
-  bucketShort: tr('S3: {bytes} a TB'),
+  bucket: tr('S3: {bytes} per TB of tables'),
   bucketSum: tr(
     '1 TB × {count} (replicas) × {factor} (bytes in S3 for a byte of data, estimated) = {bytes}.',
   ),
@@ -107,7 +106,7 @@ function bucketWords(described: Description, count: number): HoldingWords {
   const stored = trialBytes * count * factor;
   const bytes = printBytes(stored, 'decimal', 'rough');
   return {
-    amount: message(messages.bucketShort, { bytes }),
+    amount: message(messages.bucket, { bytes }),
     titles: [
       message(messages.bucket, { bytes }),
       message(messages.perTerabyte, { bytes: printEstimatedBytes(stored, 'decimal') }),

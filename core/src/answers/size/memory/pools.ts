@@ -16,7 +16,8 @@ export interface PoolShortage {
   /** What the fullest server needs, and its limit. */
   readonly neededBytes: number;
   readonly limitBytes: number;
-  readonly isAfterLoss: boolean;
+  /** The servers that are lost, whose connections the others take. */
+  readonly lostCount: number;
   /** The connections of that server, and what each takes. */
   readonly connections: number;
   readonly bytesEach: number;
@@ -27,8 +28,9 @@ export interface PoolShortage {
 const short = tr('TiDB may lack memory for connections');
 
 const messages = {
-  afterLoss: {
-    ...tr('After a loss, TiDB’s connections may exceed its memory limit of {limit}'),
+  oneLost: { ...tr('If one TiDB is lost, connections may exceed TiDB’s memory limit of {limit}'), short },
+  someLost: {
+    ...tr('If {count} TiDB are lost, connections may exceed TiDB’s memory limit of {limit}'),
     short,
   },
   allUp: { ...tr('TiDB’s connections may exceed its memory limit of {limit}'), short },
@@ -58,7 +60,8 @@ export function poolShortageOf(described: Description, month: number): PoolShort
         const connections = factor * mid('open_connections');
         const fittingShare = 1 - (neededBytes - limitBytes) / poolBytes;
         const bytesEach = poolBytes / connections;
-        return [{ neededBytes, limitBytes, isAfterLoss: factor > 1, connections, bytesEach, fittingShare }];
+        const lostCount = servers.length - left;
+        return [{ neededBytes, limitBytes, lostCount, connections, bytesEach, fittingShare }];
       })
       .sort((a, b) => a.fittingShare - b.fittingShare)[0];
   // Most pools even fit into one server, which spares listing the losses.
@@ -69,7 +72,7 @@ export function poolShortageOf(described: Description, month: number): PoolShort
 export function poolTrouble(described: Description, month: number): Trouble | undefined {
   const shortage = poolShortageOf(described, month);
   if (shortage === undefined) return undefined;
-  const { neededBytes, limitBytes, isAfterLoss, connections, bytesEach } = shortage;
+  const { neededBytes, limitBytes, lostCount, connections, bytesEach } = shortage;
   const args = {
     needed: printBytes(neededBytes, 'binary', 'rough'),
     limit: printBytes(limitBytes, 'binary'),
@@ -89,8 +92,9 @@ export function poolTrouble(described: Description, month: number): Trouble | un
     advice: message(isNewCluster(described) ? messages.trial : messages.measure),
     key: 'observed.tidbMemory',
   } as const;
+  const afterLoss = lostCount === 1 ? messages.oneLost : messages.someLost;
   return {
-    ...trouble('warning', message(isAfterLoss ? messages.afterLoss : messages.allUp, args)),
+    ...trouble('warning', message(lostCount > 0 ? afterLoss : messages.allUp, { ...args, count: lostCount })),
     amount: neededBytes / limitBytes,
     ...(isGuess && { guess }),
   };

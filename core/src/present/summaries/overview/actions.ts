@@ -14,6 +14,7 @@ const messages = {
   fixError: tr('Correct the error in cluster {name}:'),
   fixErrors: tr('Correct the {count} errors in cluster {name}:'),
   order: tr('For cluster {name}, order {when}: {what}.'),
+  earlyOrder: tr('For cluster {name}, order {when}: {what}. That leaves time for delivery {needed}.'),
   undatedOrder: tr('For cluster {name}, order {what}.'),
   outage: tr('See how to bring cluster {name} back:'),
   failures: tr('See what cluster {name} needs to survive a failure:'),
@@ -73,9 +74,14 @@ export function clusterActions(result: OverviewResult, options: OverviewSummaryO
     const [first] = own;
     if (first === undefined) return [];
     const what = listOf(own.filter(({ orderBy }) => orderBy === first.orderBy).map((one) => one.what));
-    const template = first.orderBy === null || today === null ? messages.undatedOrder : messages.order;
     const when = dueOn(first.orderBy, today, options.language);
-    return [action(row, 'order', message(template, { what, name: row.label, when }), 'size')];
+    const needed = dueOn(first.neededBy, today, options.language);
+    if (first.orderBy === null || today === null)
+      return [action(row, 'order', message(messages.undatedOrder, { what, name: row.label }), 'size')];
+    // The table has the day of the shortage, which would seem to contradict an earlier order.
+    const template =
+      first.orderBy > today && needed !== '' && needed !== when ? messages.earlyOrder : messages.order;
+    return [action(row, 'order', message(template, { what, name: row.label, when, needed }), 'size')];
   };
   const cureOf = (row: ClusterRow) => {
     const { label: name, errors: count, problem } = row;

@@ -2,6 +2,7 @@
 
 import { correctionId } from '../../../answers/conditions/ignored';
 import { formatIn, message, tr } from '../../../base/messages/message';
+import { punctuation } from '../../../base/messages/punctuation';
 import type { ClusterRow, OverviewResult } from '../../../model/results/overview/overview-result';
 import type { ClusterAnswers } from '../../../model/results/report';
 import { wordedFigure } from '../../key-figure';
@@ -10,7 +11,7 @@ import { figureDayStatements, leftColumn, markedValue, statementsOf } from '../p
 import { clusterActions, commandFor, type OverviewSummaryOptions } from './actions';
 import { leftOutStatements } from './all-clusters';
 import { overviewSummary } from './summary';
-import { findingsCell } from './table';
+import { diskLimitNote, findingsCell } from './table';
 
 const messages = {
   cluster: tr('Cluster {name}'),
@@ -83,7 +84,10 @@ function figureTable(tab: Summary, row: ClusterRow, options: OverviewSummaryOpti
     // The note of the cost is its period, and so a part of the figure.
     const plain =
       id === 'cost' && note ? format(messages.figure, { value: text, suffix: note }) : { text, note };
-    const cell: Cell = status ? markedValue(status, text, note) : plain;
+    const notes = [note, id === 'disks' && diskLimitNote(row, language)].filter(Boolean);
+    const cell: Cell = status
+      ? markedValue(status, text, notes.join(punctuation(language).comma) || undefined)
+      : plain;
     return { label, cell, command: id === 'survival' ? 'survive' : 'size' };
   });
   const { text, status } = toValue(findingsCell(row, language));

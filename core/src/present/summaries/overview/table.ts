@@ -1,13 +1,15 @@
 /** Builds the table with one row for each cluster, and that of the orders. */
 
-import { formatIn, type Language, message, render, tr, trAs } from '../../../base/messages/message';
+import { formatIn, type Language, render, tr, trAs } from '../../../base/messages/message';
+import { listOf } from '../../../base/messages/punctuation';
 import { daysBetween } from '../../../base/units/day';
-import { printNumber, printShare } from '../../../base/units/print';
+import { printMostShare, printNumber, printShare } from '../../../base/units/print';
 import { printDay, printMonth } from '../../../base/units/print-day';
 import type { ClusterRow, OverviewResult } from '../../../model/results/overview/overview-result';
 import { deadlineName, dueText } from '../../../model/results/size/dates';
 import type { Cell, Table } from '../../summary';
 import { leftColumn, markedValue, rightColumn, withoutEmptyColumns } from '../parts';
+import { componentName } from '../size/budgets';
 
 const headings = {
   cluster: tr('Cluster'),
@@ -28,7 +30,8 @@ const messages = {
   orLater: tr('{when} or later'),
   yearOrLater: tr('{year} or later'),
   enough: tr('no end in sight'),
-  shortNow: tr('too few now'),
+  fewNow: tr('too few {names} now'),
+  limit: tr('limit {share}'),
   short: tr('may run short'),
   unknown: tr('unknown'),
   oneError: tr('1 error'),
@@ -40,7 +43,8 @@ const messages = {
 };
 
 /** Returns one row for each cluster. A column that no cluster fills is left out. */
-export function clustersTable({ clusters, costsPerMonth, today }: OverviewResult, language: Language): Table {
+export function clustersTable(result: OverviewResult, language: Language): Table {
+  const { clusters, costsPerMonth } = result;
   const format = formatIn(language);
   const [first, second] = costsPerMonth;
   const rows = clusters.map((row): Cell[] => {
@@ -57,8 +61,15 @@ export function clustersTable({ clusters, costsPerMonth, today }: OverviewResult
         ? markedValue(survival.status, survival.text)
         : markedValue(row.outcome.status, format(messages.unusable)),
       stores === null ? '' : printNumber(stores),
-      diskUse === null ? '' : { text, bar: Math.min(1, diskUse), status: diskStatus ?? undefined },
-      lastingCell(row, today, language),
+      diskUse === null
+        ? ''
+        : {
+            text,
+            bar: Math.min(1, diskUse),
+            status: diskStatus ?? undefined,
+            note: diskLimitNote(row, language),
+          },
+      lastingCell(row, result, language),
       findingsCell(row, language),
       costPerMonth === null ? '' : printNumber(Math.round(costPerMonth)) + (second ? ` ${currency}` : ''),
     ];
@@ -75,7 +86,14 @@ export function clustersTable({ clusters, costsPerMonth, today }: OverviewResult
   return withoutEmptyColumns({ columns, rows });
 }
 
-function lastingCell(row: ClusterRow, today: string | null, language: Language): Cell {
+/** Says how full the disks may get, which explains a mark on disks that look empty. */
+export function diskLimitNote({ diskLimit }: ClusterRow, language: Language): string | undefined {
+  return diskLimit === null
+    ? undefined
+    : formatIn(language)(messages.limit, { share: printMostShare(diskLimit) });
+}
+
+function lastingCell(row: ClusterRow, { orders, today }: OverviewResult, language: Language): Cell {
   const { capacity, enoughUntil, horizon, problem, outcome } = row;
   const format = formatIn(language);
   if (problem !== null || capacity === 'no-workload') return '';
@@ -91,10 +109,11 @@ function lastingCell(row: ClusterRow, today: string | null, language: Language):
   if (enoughUntil === null) return markedValue(status, format(messages.short));
   if (today === null) return markedValue(status, render(printDay(enoughUntil), language));
   const days = daysBetween(today, enoughUntil);
-  return markedValue(
-    status,
-    render(days > 0 ? deadlineName(days, today) : message(messages.shortNow), language),
+  if (days > 0) return markedValue(status, render(deadlineName(days, today), language));
+  const names = orders.flatMap(({ cluster, component, neededBy }) =>
+    cluster === row.name && neededBy !== null && neededBy <= today ? componentName(component, language) : [],
   );
+  return markedValue(status, format(messages.fewNow, { names: listOf([...new Set(names)]) }));
 }
 
 /** Counts the errors, or else the warnings, or else the uncounted values that make things worse. It may be empty. */

@@ -6,7 +6,7 @@ import { resourceNames } from '../../../model/results/resource';
 import { mainFiguresOf, type SizeResult } from '../../../model/results/size-result';
 import { componentNames } from '../../../model/sizing/components';
 import type { Statement } from '../../summary';
-import { durationRemark } from '../durations';
+import { durationRemark, recoveryText } from '../durations';
 import { statementsOf } from '../parts';
 import { isMainPartKnown } from './budgets';
 import { sentenceOf, why } from './heads';
@@ -15,6 +15,7 @@ import { isHoldingHeadline } from './reason';
 import { meanOfUnevenDisks, otherThanNodes } from './table';
 
 const labels = {
+  recovery: tr('Recovery'),
   durations: tr('Durations'),
   storage: tr('Storage'),
   waits: tr('Network'),
@@ -126,10 +127,11 @@ function figureStatements(result: SizeResult, language: Language): Statement[] {
       const { text = '', note } = sizeLines(result, language)[key] ?? {};
       return note ? text + punctuation(language).remark(note) : text;
     });
+  const restore = outcome.conditions.find(({ what }) => what === 'objectives.restore');
   const asksForBackups =
     mainFiguresOf(result).some(({ name }) => name === 'backup.storage') ||
     uses.some(({ resource }) => resource === 'restore') ||
-    outcome.conditions.some(({ what }) => what === 'objectives.restore');
+    restore !== undefined;
   const grows =
     result.forecast.length > 0 && result.bill.some(({ costPerMonth: { low, high } }) => low < high);
   const hasBucket = result.budgetsToday.some((one) => one.resource === 's3' && isMainPartKnown(one));
@@ -140,8 +142,14 @@ function figureStatements(result: SizeResult, language: Language): Statement[] {
     ...figure('hot-data', message(labels.hot), lacksReads, line('hot')),
     ...figure('memory-parts', message(labels.memory), false, line('memory')),
     ...figure('waits', message(labels.waits), true, waits?.sentence),
+    ...figure(
+      'recovery',
+      message(labels.recovery),
+      true,
+      asksForBackups && recoveryText(result.durations, restore !== undefined && restore.status !== 'ok'),
+    ),
     ...durationRemark(result.durations, language).flatMap((text) =>
-      figure('durations', message(labels.durations), asksForBackups, text),
+      figure('durations', message(labels.durations), false, text),
     ),
     ...why(
       'billed-month',

@@ -17,7 +17,7 @@ import { dateAfter, monthName } from '../../../model/results/size/dates';
 import type { Need, QuickSizeResult, SizeResult } from '../../../model/results/size-result';
 import { roleOf } from '../../../model/sizing/components';
 import { type Cell, type Table, toValue } from '../../summary';
-import { leftColumn, rightColumn, withoutEmptyColumns } from '../parts';
+import { leftColumn, markedValue, rightColumn, withoutEmptyColumns } from '../parts';
 import { serviceCosts } from '../service-costs';
 import {
   budgetUseCell,
@@ -41,7 +41,7 @@ const messages = {
   machineMemory: tr('Machine’s memory today'),
   fullestDisk: tr('Fullest disk today'),
   assumed: tr('Each node (assumed)'),
-  takes: tr('All nodes together'),
+  takes: tr('Total usable capacity'),
   notSized: trAs('needed count', 'unknown'),
   useUnknown: tr('{total}, use unknown'),
   memory: tr('Memory'),
@@ -54,6 +54,7 @@ const messages = {
   full: tr('{share} full'),
   needed: tr('{use} needed'),
   forData: tr('{count} for the data'),
+  enoughForData: tr('{count} are enough for the data'),
   shared: tr('shared with {name}'),
 };
 
@@ -121,6 +122,12 @@ export function roleTable(
     if (!isUseUnknown || !budget.totalBytes) {
       const cell = budgetUseCell(result, budget, language);
       if (holdings || extent === 'all') return cell;
+      const { status } = toValue(cell);
+      if (hasOnlyLimit && status && budget.totalBytes)
+        return markedValue(
+          status,
+          format(messages.useUnknown, { total: printHardwareBytes(budget.totalBytes) }),
+        );
       // Under the heading "today", a demand above the size must not read as a use.
       const isAbove = budget.totalBytes && usedBytesOf(budget) > budget.totalBytes;
       return isAbove && tidbMemoryText(budget, result.memoryUse, language) === undefined
@@ -145,11 +152,13 @@ export function roleTable(
     // Without a load, TiKV's count says nothing about its CPU.
     const isForData =
       extent === 'first' && component === 'tikv' && result.outcome.decidedBy === 'query-load' && cpu === '';
+    // Spare stores stay in the count unless a saving is advised, but the data does not need them.
+    const hasSpare = need !== undefined && need.count.mid < neededCount(result, need);
     return [
       componentName(component, language),
       has,
       isForData && need?.because && !need.short
-        ? format(messages.forData, { count: toValue(needed).text })
+        ? format(hasSpare ? messages.enoughForData : messages.forData, { count: toValue(needed).text })
         : needed,
       cpu,
       budgetCell('memory', component),
