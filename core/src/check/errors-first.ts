@@ -14,7 +14,9 @@ import { startTroubleOf } from '../model/description/pods/pending';
 import { type AnswerOutcome, type ConditionName, nowCondition } from '../model/results/outcome';
 import type { Warned } from '../model/results/results';
 import type { Remark } from '../model/results/statements/remark';
+import { firstErrorId } from '../model/results/statements/remark';
 import { trouble, withCheck, withRemarks } from '../model/results/verdict';
+import { catalogue } from '../rules/catalogue';
 import { type UnreadFile, unreadHeadlines } from '../workspace/record/entry';
 import type { IgnoredValue } from '../workspace/record/ignored-value';
 import { ignoredValues } from '../workspace/record/plan-values';
@@ -188,9 +190,14 @@ export function withErrors<Result extends Warned & Asked>(
   language: Language,
   options?: FileOptions,
 ): Result {
-  const errorCount = clusterErrors(cluster, workspace).length;
-  const outcome = errorsFirst(result.outcome, cluster, workspace, language, options);
+  const found = clusterErrors(cluster, workspace);
+  const checked = errorsFirst(result.outcome, cluster, workspace, language, options);
   const uncounted = uncountedIn(result, cluster, workspace, language);
-  const errors = outcome !== result.outcome && errorCount > 0 && { errors: errorCount };
+  const errors = checked !== result.outcome && found.length > 0 && { errors: found.length };
+  const title = errors && catalogue.find(({ code }) => code === found[0]?.code)?.title;
+  const remark = { id: firstErrorId, topic: 'files', part: 'also', rank: 'detail' } as const;
+  const outcome = title
+    ? rendered<AnswerOutcome>(withRemarks(checked, [{ ...remark, text: message(title) }]), language)
+    : checked;
   return withFields(result, { outcome, ...errors, ...(uncounted && { uncounted }) });
 }

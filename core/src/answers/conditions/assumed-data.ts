@@ -7,11 +7,11 @@ import { withAssumedData } from '../../model/capacity/losses/assumed-fill';
 import type { Description } from '../../model/description/describe';
 
 const messages = {
-  clause: tr('assuming {bytes} on disk, {fill} full'),
+  clause: tr('assuming {bytes} on disk, with the disks {fill} full'),
   note: tr('The time to move data is an estimate, {assuming}. Set workload.sizeOnDisk in the plan file.'),
 };
 
-/** Returns a clause such as `assuming 5.4 TB on disk, 60 % full`, or undefined if the amount of data is known. */
+/** Returns a clause such as `assuming 5.4 TB on disk, with the disks 60 % full`, or undefined if the amount of data is known. */
 export function assumedData(described: Description): Message | undefined {
   const { data, demand } = withAssumedData(described);
   if (data.assumedFill === undefined) return undefined;

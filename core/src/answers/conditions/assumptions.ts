@@ -30,7 +30,7 @@ const messages = {
     tr('To confirm them, set `hosts` in the plan file.'),
   ],
   threeZones: [
-    tr('The Nodes are assumed to be in three zones.'),
+    tr('The Nodes are assumed to be in three zones, here called zone-a, zone-b and zone-c.'),
     tr('To name them, set `sites` in the plan file.'),
   ],
   anySite: [

@@ -33,13 +33,13 @@ const messages = {
   leaders: tr('The Regions’ leaders are in {sites}, so requests go there.'),
   leadersAnywhere: tr('The Regions’ leaders are in {count} sites, so most requests cross a link.'),
   readHops: tr(
-    'A read makes {total} round trips: on average {pd} to PD’s leader for a timestamp, and {tikv} to TiKV.',
+    'A read makes {total} round trips: on average {pd} to PD’s leader for a timestamp, and {tikv} to TiKV. The half is spent waiting for TiDB’s previous batch of timestamps.',
   ),
   writeHops: tr(
     'A write makes {pd} round trips to PD’s leader and {tikv} to the Region’s leader. That leader makes {majority} more, to reach a majority of the replicas.',
   ),
   mean: tr(
-    'The application is assumed to use the TiDB of {count} sites, so the first line gives their mean. If it runs in one site, set `workload.zone`.',
+    'The application is assumed to use the TiDB of {count} sites, so the headline gives their mean. If it runs in one site, set `workload.zone`.',
   ),
   addServers: tr('Add TiDB there, and set `workload.zone` so that `size` counts them.'),
   notServing: tr('No waits are shown, because requests are not served in this state.'),

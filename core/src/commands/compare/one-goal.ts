@@ -28,8 +28,14 @@ const messages = {
   goal: tr(
     'With {name}, the plan file differs in {keys}. Every column is checked against the new objectives.',
   ),
-  gain: tr('Under today’s objectives, the change would add no capacity.'),
-  drawback: tr('Under today’s objectives, the change would cost no capacity.'),
+  gain: tr(
+    'The gain in capacity comes from those alone: under today’s objectives, the change would add no capacity.',
+  ),
+  drawback: tr(
+    'The loss of capacity comes from those alone: under today’s objectives, the change would cost no capacity.',
+  ),
+  values: tr('{key} ({after} instead of {before})'),
+  unset: tr('the default'),
 };
 
 /** Returns a text that is equal for equal values of a plan. The spelling and the position of a value do not count. */
@@ -80,9 +86,20 @@ export function hasOtherGoal(one: OpenedCluster, other: OpenedCluster): boolean 
   return differingKeys(goalOf(one), goalOf(other)).length > 0;
 }
 
+/** Returns the value of an objective if it is a word, such as `zone`, or is not set. */
+function valueWord(value: unknown): Wording | undefined {
+  if (value === undefined) return message(messages.unset);
+  return typeof value === 'string' ? value : undefined;
+}
+
 /** Names the objectives that differ in an option. `name` can follow "with". */
 export function goalSentence(today: OpenedCluster, option: OpenedCluster, name: Wording): Message {
-  const keys = differingKeys(goalOf(today), goalOf(option)).map((key) => `objectives.${key}`);
+  const goals = [goalOf(today), goalOf(option)] as const;
+  const keys = differingKeys(...goals).map((objective) => {
+    const key = `objectives.${objective}`;
+    const [before, after] = goals.map((goal) => valueWord(Reflect.get(goal, objective)));
+    return before && after ? message(messages.values, { key, before, after }) : key;
+  });
   return message(messages.goal, { name, keys: listOf(keys) });
 }
 

@@ -14,7 +14,6 @@ const messages = {
   uneven: tr('survives the loss of {safe}, but not of {fatal}'),
   some: tr('does not survive the loss of every {level}'),
   noLonger: tr('no longer survives the loss of {level} {fatal}'),
-  city: tr('The city {name} has {shares}, so its loss stops the cluster.'),
   domain: tr('The {level} {name} has {shares}, so its loss stops the cluster.'),
   replicas: tr('{count} of the {all} replicas'),
   pd: tr('{count} of the {all} PD'),
@@ -52,8 +51,10 @@ export function withCause(loss: Loss, described: Description, language: Language
   );
   if (shares.length === 0) return loss;
   const level = levelWord(loss.level);
-  const template = level === 'region' && loss.domains?.length === 2 ? messages.city : messages.domain;
-  return { ...loss, cause: render(message(template, { level, name, shares: listOf(shares) }), language) };
+  return {
+    ...loss,
+    cause: render(message(messages.domain, { level, name, shares: listOf(shares) }), language),
+  };
 }
 
 export interface UnevenLoss {

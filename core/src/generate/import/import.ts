@@ -65,7 +65,7 @@ const messages = {
   count: tr('{count} {name}'),
   table: tr('1 table'),
   tables: tr('{count} tables'),
-  load: tr('a load of {qps} QPS'),
+  load: tr('a load of {qps} QPS from MySQL'),
   meanLoad: tr('only the mean load'),
   history: tr('{count} days of history'),
   oneDay: tr('1 day of history'),

@@ -8,6 +8,7 @@ import type { PdRule } from '../../engines/placement/model/rule';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import { endNames } from '../../model/network/link-names';
 import { isNamed } from '../../model/network/sites';
+import { partName } from '../../model/results/names';
 import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { descriptionOf } from '../../workspace/proposal/proposal';
@@ -90,7 +91,8 @@ function readLeaderPlaces(
  * Returns the step that places the application. Without `workload.zone`, the waits are those of the TiDB beside the
  * leaders. The load follows only that key, so the step writes it if there are queries to carry.
  */
-function followingLeaders(before: Proposal, { value: place }: StoreLabel): EditStep {
+function followingLeaders(before: Proposal, { key, value: place }: StoreLabel): EditStep {
+  const named = { place: partName(`${key}=${place}`, { withLevel: true }) };
   const zone = before.plan?.workload.zone?.value;
   const isFromEarlierEdit =
     before.today.plan?.workload.zone === undefined && zone === leaderPlacesOf(before).leader?.value;
@@ -104,7 +106,7 @@ function followingLeaders(before: Proposal, { value: place }: StoreLabel): EditS
         moves && demand.subject.workload.knowsQueries
           ? [{ path: ['workload', 'zone'], yaml: stringText(place) }]
           : [],
-      notes: [editNote('assumption', moves ? messages.follows : messages.application, { place })],
+      notes: [editNote('assumption', moves ? messages.follows : messages.application, named)],
     });
   };
 }

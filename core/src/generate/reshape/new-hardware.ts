@@ -4,6 +4,7 @@ import { followsHardware } from '../../answers/size/prices/bill';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { tr } from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
 import { type Result, refused } from '../../base/result';
 import { parseQuantity } from '../../base/units/parse-quantity';
 import { mountOf } from '../../input/cluster/apply-plan';
@@ -41,7 +42,7 @@ export type NewHardware = Readonly<Partial<Record<AdjustableResource, number>>>;
 const messages = {
   figure: tr('“{text}” is not a valid hardware size. Write one value, as in `{example}`.'),
   unknown: tr(
-    'Check that the settings fit the new machines, because the plan file does not give the {resource} of the old ones.',
+    'Check that the settings fit the new machines. For the old ones, the files give only {keys}, and not the {resource}.',
   ),
   price: tr(
     'The price of a machine in the plan file stays the same. Change it under `prices` to see what the new hardware costs.',
@@ -105,17 +106,16 @@ export function equipping(isNew: (instance: Instance) => boolean, hardware: NewH
           : []),
       ];
       const instances = machinesIn(start).flat();
-      const isGuessed = instances.some(
-        (one) =>
-          plannedAmount(one, resource) === undefined &&
-          scaledSettings(start.cluster, one, resource, 1).length > 0,
-      );
+      const guessedKeys = instances
+        .filter((one) => plannedAmount(one, resource) === undefined)
+        .flatMap((one) => scaledSettings(start.cluster, one, resource, 1).map(({ key }) => key));
+      const keys = listOf([...new Set(guessedKeys)]);
       const hasOldPrice =
         Boolean(start.plan?.prices.nodes.size) &&
         machinesIn(start).some(([{ role }]) => !followsHardware(start.plan, role));
       const notes = [
         ...scaledNotes(sizes),
-        ...(isGuessed ? [editNote('file-step', messages.unknown, { resource })] : []),
+        ...(guessedKeys.length > 0 ? [editNote('file-step', messages.unknown, { keys, resource })] : []),
         ...(hasOldPrice ? [editNote('assumption', messages.price)] : []),
       ];
       return inTurn(

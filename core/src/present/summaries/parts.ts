@@ -7,18 +7,19 @@ import {
   formatIn,
   type Language,
   message,
+  render,
   type Template,
   tr,
   type Wording,
 } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
+import { paragraph, punctuation } from '../../base/messages/punctuation';
 import { printDay } from '../../base/units/print-day';
 import type { NextStep, RecoveryProcedure } from '../../model/results/next-step';
 import type { GuessNote } from '../../model/results/outcome';
 import { type OutcomeStatus, statusMarks } from '../../model/results/outcome';
 import type { Warned } from '../../model/results/results';
 import type { FigureDays } from '../../model/results/size/figure-days';
-import { lackedFactId, type Rank, remarksOf } from '../../model/results/statements/remark';
+import { firstErrorId, lackedFactId, type Rank, remarksOf } from '../../model/results/statements/remark';
 import { outageId } from '../../model/results/verdict';
 import type { Column, Section, Statement, Summary, Table, Value } from '../summary';
 import { inputFilesSection } from './input-files';
@@ -31,6 +32,8 @@ const messages = {
   details: tr('In detail'),
   fixError: tr('Fix the 1 error in the files first.'),
   fixErrors: tr('Fix the {count} errors in the files first.'),
+  onlyError: tr('It is “{title}”.'),
+  firstError: tr('One of them is “{title}”.'),
   error: tr('The files have 1 error, so this answer may be wrong.<cli> `regionwise check` shows it.</cli>'),
   errors: tr(
     'The files have {count} errors, so this answer may be wrong.<cli> `regionwise check` lists them.</cli>',
@@ -132,8 +135,13 @@ export function summaryOf(result: Answer, options: SummaryOptions, listed: Liste
     ...own.filter(isStep),
   ];
   const fixesErrors = errors !== undefined && now === undefined && !(isUrgent && steps.length > 0);
+  const title = remarksOf(outcome).find(({ id }) => id === firstErrorId)?.text;
+  const fix = paragraph([
+    message(errors === 1 ? messages.fixError : messages.fixErrors, { count: errors ?? 0 }),
+    ...(title ? [message(errors === 1 ? messages.onlyError : messages.firstError, { title })] : []),
+  ]);
   const fixErrors = {
-    title: formatIn(language)(errors === 1 ? messages.fixError : messages.fixErrors, { count: errors ?? 0 }),
+    title: render(fix, language),
     commands: [commandForSameCluster(result, options, 'check')],
   };
   // Below another headline, the outage needs its whole sentence.
@@ -155,7 +163,7 @@ export function summaryOf(result: Answer, options: SummaryOptions, listed: Liste
       ),
       // Under another title, such as *If this happens*, the correction of a file would be misread.
       ...remarksOf(outcome)
-        .filter(({ id }) => id !== outageId)
+        .filter(({ id }) => id !== outageId && id !== firstErrorId)
         .map((one) => (parts.todoTitle && isStep(one) ? { ...one, part: 'reason' as const } : one)),
       ...figureDayStatements(result),
       ...uncountedStatements(uncounted),

@@ -13,7 +13,7 @@ const serviceNames = {
 } satisfies Partial<Record<BillLine['what'], Template>>;
 
 const costRange = tr(
-  '{name} may cost between {low} and {high} USD a month. The table has the middle estimate.',
+  '{name} may cost between {low} and {high} USD a month. The table’s {cost} is the best estimate.',
 );
 
 /** The formatted monthly cost of one item of the bill that is not a machine. `range` is a sentence, or empty if the cost is certain. */
@@ -28,7 +28,7 @@ export function serviceCosts({ bill }: Pick<Design, 'bill'>, format: Format): Se
   return bill.flatMap(({ what, costPerMonth }) => {
     if (what !== 'traffic' && what !== 's3' && what !== 'backups' && what !== 'other') return [];
     const [low, high] = [printNumber(costPerMonth.low), printNumber(costPerMonth.high)];
-    const range = low === high ? '' : format(costRange, { name: format(serviceNames[what]), low, high });
-    return [{ name: format(serviceNames[what]), range, cost: printNumber(costPerMonth.mid) }];
+    const [name, cost] = [format(serviceNames[what]), printNumber(costPerMonth.mid)];
+    return [{ name, range: low === high ? '' : format(costRange, { name, low, high, cost }), cost }];
   });
 }

@@ -81,7 +81,7 @@ describe('the assumed amount of data', () => {
 
   it('follows a stated share of unknown disks', () => {
     const { timeAssumes } = run(filesOf('zones', 9, 0, 'observed: { storeUsed: 20 % }'), '10.0.0.1');
-    assert.match(timeAssumes ?? '', /2.7 TB on disk, 20 % full/);
+    assert.match(timeAssumes ?? '', /2.7 TB on disk, with the disks 20 % full/);
   });
 
   it('does not lower a stated share that finds no room', () => {

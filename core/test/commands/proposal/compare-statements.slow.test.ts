@@ -41,7 +41,7 @@ describe('a comparison of layouts', () => {
     assert.equal(outcome.headline, 'The proposal survives the loss of west, but not of east');
     assert.match(
       options[1]?.losses.find(({ cause }) => cause)?.cause ?? '',
-      /^The city east has 4 of the 5 replicas/,
+      /^The region east has 4 of the 5 replicas/,
     );
   });
 

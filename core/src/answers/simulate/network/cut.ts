@@ -21,9 +21,13 @@ import { cutRepairOf } from './long-cut';
 import { cutTitle } from './title';
 
 const messages = {
-  noFailover: tr('Nothing fails over, because every node is up and every Region keeps a majority.'),
+  noFailover: tr(
+    'The leaders that TiDB cannot reach do not fail over, because every node is up and every Region keeps a majority.',
+  ),
   forwarded: tr('TiDB forwards its requests through followers, because enable-forwarding is on.'),
-  noProxy: tr('TiDB forwards only through a replica of the same Region, and some have none at a third site.'),
+  noProxy: tr(
+    'To get around the cut, TiDB forwards a request through a replica at a third site, but some Regions have none there.',
+  ),
   unaffected: tr('The application’s TiDB still reaches every leader.'),
   applicationCutOff: tr(
     'The application is in {site}, which is cut off from the majority. Its nodes keep running.',

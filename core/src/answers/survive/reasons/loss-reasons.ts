@@ -38,7 +38,7 @@ const effects = {
   'unknown-room': tr('Disks of a usual size would be too small to rebuild the replicas of {domain}.'),
   unlocated: tr('It is unknown in which {level} the {roles} nodes are.'),
   noPd: tr('The cluster also needs a majority of PD, and that could not be checked.'),
-  unnamedZones: tr('No file names the zones of the Kubernetes Nodes.'),
+  unnamedZones: tr('The files do not say which zones the Kubernetes Nodes are in.'),
   unproved: tr('The files do not show whether that is so.'),
 };
 

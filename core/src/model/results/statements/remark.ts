@@ -74,6 +74,9 @@ export function remarksOf(result: Remarked): readonly Remark[] {
   return result[unpublished] ?? [];
 }
 
+/** The id of the remark with the title of the first error in the files. Only the step that fixes the errors shows it. */
+export const firstErrorId = 'first-error';
+
 /** The id of the remarks on facts that the input lacks, and that hardly bear on the question. They end `warnings` too. */
 export const lackedFactId = 'lacked-fact';
 

@@ -3,7 +3,7 @@
 import { type Language, type Message, message, render, tr } from '../../../base/messages/message';
 import { paragraph } from '../../../base/messages/punctuation';
 import { printMostShare } from '../../../base/units/print';
-import type { ComparedOption } from '../../../model/results/proposal/compare-result';
+import type { ComparedOption, CompareResult } from '../../../model/results/proposal/compare-result';
 import { changeName } from '../../../model/results/proposal/option-trouble';
 import {
   assumesDisks,
@@ -17,9 +17,11 @@ import {
 import { differsInSpace, unsizedRatio } from '../../../model/results/proposal/space-ratio';
 
 const messages = {
-  fills: tr('With {option}, TiKV’s disks may fill to {after} instead of {before}.'),
-  meanFills: tr('With {option}, TiKV’s disks may fill to an average of {after} instead of {before}.'),
+  fills: tr('With {option}, TiKV’s disks must stay below {after} instead of {before}.'),
+  meanFills: tr('With {option}, TiKV’s disks must stay below an average of {after} instead of {before}.'),
   repair: tr('That keeps room for a repair.'),
+  confined: tr('That keeps room for a repair, which the new placement confines to fewer stores.'),
+  fits: tr('Today’s data still fits.'),
   assumedDisks: tr('{room} (assumed disks)'),
   limited: tr('{room}, because the disks may fill only to {share}.'),
 };
@@ -51,21 +53,35 @@ function fillsOf(today: ComparedOption, option: ComparedOption) {
     : undefined;
 }
 
+/** Returns true if two options have the same stores, disks and replicas, and would hold as much if they kept no room for a repair. */
+function haveSameStorage(one: ComparedOption, other: ComparedOption): boolean {
+  const [first, second] = [one, other].map(({ nodes, replicas, holds }) => {
+    const stores = nodes.find(({ component }) => component === 'tikv')?.count;
+    const fill = printMostShare((holds?.usedBytesWithoutRepair ?? 0) / (holds?.diskBytes ?? 1));
+    return [stores, replicas, holds?.diskBytes, fill].join();
+  });
+  return first === second;
+}
+
 /** Says how much of its disks the last option may fill, if that differs from today, and why. */
-export function roomReason(options: readonly ComparedOption[]): Message | undefined {
+export function roomReason({ options, data }: CompareResult): Message | undefined {
   const [today, last] = [options[0], options.at(-1)];
   const fills = today && last && showsRoom(options) && fillsOf(today, last);
   if (!fills) return undefined;
   const { usedBytes, usedBytesWithoutRepair, limit } = last.holds ?? {};
   const keepsRoom = (usedBytesWithoutRepair ?? 0) > (usedBytes ?? 0);
+  const isConfined = fills.hasLessRoom && haveSameStorage(today, last);
+  // Only an option that has enough of everything today has a ✓, or lasts until some date.
+  const fits = fills.hasLessRoom && data && (last.outcome.status === 'ok' || last.until !== '');
   return paragraph([
     message(fills.isUneven ? messages.meanFills : messages.fills, {
       before: fills.before,
       after: fills.after,
       option: changeName(last),
     }),
-    ...(keepsRoom ? [message(messages.repair)] : []),
+    ...(keepsRoom ? [message(isConfined ? messages.confined : messages.repair)] : []),
     ...(limit ? [limit] : []),
+    ...(fits ? [message(messages.fits)] : []),
   ]);
 }
 

@@ -77,7 +77,7 @@ export function compareStatements(
         survivalClause(last) &&
         asSentence(last.outcome.headline, language),
     ),
-    ...statementsOf({ id: 'room', topic: 'cause:room', part: 'why', rank: 'main' }, roomReason(options)),
+    ...statementsOf({ id: 'room', topic: 'cause:room', part: 'why', rank: 'main' }, roomReason(result)),
     ...statementsOf({ id: 'queues', topic: 'cause:queues', part: 'why', rank: 'main' }, queueReason(result)),
     ...compareTroubles(result),
     ...changeRisk(last, language),

@@ -55,16 +55,18 @@ export function importStatements(
   // The actions deal with these two.
   const withSteps = [missingLoad, hasFiles && missingNodes];
   const missing = changes ? [] : result.missing;
+  // The status of a MySQL and a history never have nodes, so those are no gap in them.
+  const gaps = missing.filter((one) => one !== missingNodes || !(result.load ?? result.history));
   // No statement of its own names a fact that has an action, so the reason begins with those.
-  const inOrder = missing.toSorted((a, b) => Number(withSteps.includes(b)) - Number(withSteps.includes(a)));
+  const inOrder = gaps.toSorted((a, b) => Number(withSteps.includes(b)) - Number(withSteps.includes(a)));
   const reason = outcome.reason ?? (markReason(result) || missingReason(inOrder));
   const others = missing.filter((one) => !withSteps.includes(one));
   // If the reason names all of them, only the way to get them is left to say.
-  const areNamed = outcome.reason === undefined && !markReason(result) && missing.length <= 2;
+  const areNamed = outcome.reason === undefined && !markReason(result) && gaps.length <= 2;
   // A design comes last, because it rests on the other facts.
-  const toSupply = areNamed
-    ? others.toSorted((a, b) => Number(a === missingNodes) - Number(b === missingNodes))
-    : [];
+  const toSupply = others
+    .filter((one) => areNamed || !gaps.includes(one))
+    .toSorted((a, b) => Number(a === missingNodes) - Number(b === missingNodes));
   return [
     ...statementsOf({ id: 'mark', topic: 'sources', part: 'reason', rank }, reason),
     ...[...historyFigures, ...loadFigures(result)].map(
@@ -89,9 +91,9 @@ export function importStatements(
     ...statementsOf({ id: 'note', topic: 'measurements', part: 'assumed', rank }, ...notes),
     ...statementsOf(
       { id: 'missing', topic: 'sources:missing', part: 'also', rank },
-      ...(areNamed ? [] : others).map(({ what, how }) =>
-        message(messages.missing, { what: asClause(what), how }),
-      ),
+      ...others
+        .filter((one) => !toSupply.includes(one))
+        .map(({ what, how }) => message(messages.missing, { what: asClause(what), how })),
     ),
   ];
 }

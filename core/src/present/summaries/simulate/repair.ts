@@ -17,6 +17,7 @@ const messages = {
   earlier: tr('needed only for a store that was down or leaving before'),
   starts: tr('starts after {time}'),
   mayStart: tr('may start after {time}'),
+  onlyReplicas: tr('{start}, but only rebuilds replicas'),
   catchesUp: tr('replicas catch up when the link is back'),
   notStarted: tr('not started within the {time} simulated'),
   running: tr('not done within the {time} simulated'),
@@ -101,8 +102,10 @@ function repairBehindCut({ cut }: SimulateResult): FigureReading | undefined {
       large: { value: message(few.waits), note: message(few.forLink) },
     };
   const [kind, time] = [isCertain ? 'starts' : 'mayStart', printDuration(startsMs)] as const;
+  const start = message(messages[kind], { time });
   return {
-    text: message(messages[kind], { time }),
+    // Beside failing queries, a bare time would read as the end of the outage.
+    text: cut.status === 'failed' ? message(messages.onlyReplicas, { start }) : start,
     large: { value: message(few[kind]), note: message(few.after, { time }) },
   };
 }

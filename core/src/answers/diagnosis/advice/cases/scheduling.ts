@@ -8,6 +8,7 @@ import { type Message, message, type Template, tr } from '../../../../base/messa
 import { listOf, paragraph } from '../../../../base/messages/punctuation';
 import { isStore } from '../../../../input/cluster/cluster';
 import type { PodSet } from '../../../../input/cluster/pod-set';
+import { partName } from '../../../../model/results/names';
 import { commandLines } from '../../../actions/action';
 import { kubectl, showPods } from '../../../actions/kubectl';
 import { deleteNode, deleteNodesOfZone } from '../../../actions/pod-replacement';
@@ -22,7 +23,8 @@ const messages = {
   suspected: tr('This step applies only if all Nodes of {zones} are lost.'),
   none: tr('New Pods of {sets} stay Pending during this failure, whether from a scale-out or from failover.'),
   few: tr('At most {count} more {sets} can start during this failure, and further Pods stay Pending.'),
-  dealt: tr('The schedule policy of {sets} can send new Pods to the lost location, where they stay Pending.'),
+  dealt: tr('The schedule policy of {sets} (spec.schedulePolicies) can still send new Pods to {place}.'),
+  lostPlace: tr('the lost location'),
   restart: tr('Do not restart a healthy Pod of {sets}, because it would stay Pending.'),
   untilDeleted: tr(
     'For {sets}, that ends when the lost Nodes return. Deleting their objects ends it too, but lets a majority gather in one place.',
@@ -68,9 +70,12 @@ function about({ pods }: ClusterTrouble, template: Template, sets: Sets, count =
     pods?.sets.filter(({ set }) => set.role === role).length === 1
       ? roleName(role)
       : podName(first).replace(/-\d+$/, '');
+  const zones = pods?.lostZones ?? [];
+  const places = zones.map((zone) => partName(`zone=${zone}`, { withLevel: true }));
   const args = {
     sets: listOf(sets.map(({ set }) => nameOf(set))),
-    zones: listOf(pods?.lostZones ?? []),
+    zones: listOf(zones),
+    place: places.length > 0 ? listOf(places) : message(messages.lostPlace),
     count,
   };
   return sets.length === 0 ? [] : [message(template, args)];
