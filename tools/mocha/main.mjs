@@ -35,7 +35,7 @@ try {
     // Node reads these certificates at each start, which then takes twice as long. No test needs them.
     NODE_EXTRA_CA_CERTS: undefined,
   };
-  const args = ['node_modules/mocha/bin/mocha.js', '--reporter', 'dot', ...files];
+  const args = ['node_modules/mocha/bin/mocha.js', '--reporter', 'tools/mocha/reporter.cjs', ...files];
   process.exitCode = spawnSync(process.execPath, args, { env, stdio: 'inherit' }).status ?? 1;
   if (flags.times) printTimes(join(folder, 'times'));
 } finally {
