@@ -37,9 +37,12 @@ describe('a restart of the server', () => {
       write: false,
     });
     const scope = { module: {}, require: () => editor, setTimeout, TextDecoder };
-    const Session = runInNewContext(`${outputFiles[0]?.text}; module.exports.Session`, scope);
+    const ServerConnection = runInNewContext(
+      `${outputFiles[0]?.text}; module.exports.ServerConnection`,
+      scope,
+    );
     for (const delay of [0, 1, 2, 3, 4, 5, 6]) {
-      const session = new Session({}, async () => new Client());
+      const session = new ServerConnection({}, async () => new Client());
       const client: Client = await session.start();
       const request = microtasks(delay).then(() => client.sendRequest());
       await assert.doesNotReject(Promise.all([request, session.restart()]));
