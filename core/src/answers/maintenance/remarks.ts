@@ -26,7 +26,7 @@ const messages = {
   noStore: tr('No TiKV stops, and enough other nodes stay up.'),
   doubt: tr('That is because {why}.'),
   onlyIf: tr('That is safe only if {condition}.'),
-  wavesAreSafe: tr('The {count} planned waves are safe in any case.'),
+  wavesAreSafe: tr('Stopping them in {count} waves is safe in any case.'),
   wavesNeedNoCure: tr('The planned waves need not wait for that.'),
   locate: tr('Give the zone of each machine under `hosts` in {file}, and ask again.'),
   alsoDoubt: tr('It is unknown whether that is safe, because {why}.'),
@@ -36,7 +36,7 @@ const messages = {
   cpu: tr('{role}’s CPU use rises from {before} to {at} in the busiest wave.'),
   onlyCpu: tr('{role}’s CPU use rises from {before} to {at} during the stop.'),
   guessedCpu: tr('By the middle estimate, {role}’s CPU use is {before} now, and {at} during the stop.'),
-  split: tr('Waves {one} and {other} cannot be one.'),
+  split: tr('Waves {one} and {other} cannot be merged.'),
   splitByDoubt: tr('Waves {one} and {other} stay apart, because {why}.'),
   lowerLoad: tr('To lower that load, stop them in {count} waves instead.'),
   askPd: tr(

@@ -33,7 +33,7 @@ const messages = {
   leaders: tr('The Regions’ leaders are in {sites}, so requests go there.'),
   leadersAnywhere: tr('The Regions’ leaders are in {count} sites, so most requests cross a link.'),
   readHops: tr(
-    'A read makes {total} round trips: on average {pd} to PD’s leader for a timestamp, and {tikv} to TiKV. The half is spent waiting for TiDB’s previous batch of timestamps.',
+    'A read makes {total} round trips: on average {pd} to PD’s leader for a timestamp, and {tikv} to TiKV. The extra half round trip is the wait for TiDB’s previous batch of timestamps.',
   ),
   writeHops: tr(
     'A write makes {pd} round trips to PD’s leader and {tikv} to the Region’s leader. That leader makes {majority} more, to reach a majority of the replicas.',

@@ -29,10 +29,10 @@ const messages = {
     'With {name}, the plan file differs in {keys}. Every column is checked against the new objectives.',
   ),
   gain: tr(
-    'The gain in capacity comes from those alone: under today’s objectives, the change would add no capacity.',
+    'The gain in capacity comes from the new objectives alone. Under today’s objectives, the change would add no capacity.',
   ),
   drawback: tr(
-    'The loss of capacity comes from those alone: under today’s objectives, the change would cost no capacity.',
+    'The loss of capacity comes from the new objectives alone. Under today’s objectives, the change would cost no capacity.',
   ),
   values: tr('{key} ({after} instead of {before})'),
   unset: tr('the default'),

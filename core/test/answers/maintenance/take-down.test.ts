@@ -111,7 +111,7 @@ describe('“Can I take this down now?”', () => {
       pods,
       'store=s-tikv-0',
       's-tikv-3',
-      /^unknown: .*only if the TiKV Pods that are off run in one zone/,
+      /^unknown: .*only if all stopped TiKV Pods are in one zone/,
     ],
   ] as const)
     it(what, () => {

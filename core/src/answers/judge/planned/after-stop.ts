@@ -32,7 +32,7 @@ const caughtUp = tr(
 const settled = tr(
   'PD has finished spreading the replicas, although the stores’ counts show that it has not',
 );
-const inOneZone = tr('the TiKV Pods that are off run in one zone');
+const inOneZone = tr('all stopped TiKV Pods are in one zone');
 
 /** Returns the nodes of a stop in the form that the judge takes. */
 export function stopDomainOf([{ byRole }]: Models, stopped: FailedDomain): FailureDomain {

@@ -20,7 +20,9 @@ import { ordersOf } from './accepted-orders';
 const messages = {
   loss: tr('The counts allow for the loss of one {lost}.'),
   none: tr('The counts allow for no failure.'),
-  zone: tr('The loss of a zone takes {nodes}. To plan for it, set objectives.survive to {level}.'),
+  zone: tr(
+    'To survive the loss of a zone, you need {nodes}. To plan for it, set objectives.survive to {level}.',
+  ),
   more: tr('{more} more {name}'),
   noMore: tr('The load after the loss of a zone takes no more nodes.'),
 };

@@ -20,7 +20,7 @@ const messages = {
   fills: tr('With {option}, TiKV’s disks must stay below {after} instead of {before}.'),
   meanFills: tr('With {option}, TiKV’s disks must stay below an average of {after} instead of {before}.'),
   repair: tr('That keeps room for a repair.'),
-  confined: tr('That keeps room for a repair, which the new placement confines to fewer stores.'),
+  confined: tr('That keeps room for a repair. Under the new placement, fewer stores can take part in it.'),
   fits: tr('Today’s data still fits.'),
   assumedDisks: tr('{room} (assumed disks)'),
   limited: tr('{room}, because the disks may fill only to {share}.'),

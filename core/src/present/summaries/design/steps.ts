@@ -26,10 +26,10 @@ const messages = {
   accept: tr('If you accept the risk, write this design into the folder “cluster”:'),
   check: tr('Put your own addresses and names into the files in “{folder}”, and check them:'),
   checkNamed: tr(
-    'This command wrote the design “{name}” in {folder}. Put your own addresses and names into its files, and check them:',
+    'The design “{name}” is now in the folder “{folder}”. Put your own addresses and names into its files, and check them:',
   ),
   keep: tr(
-    'This command wrote the design “{name}” in {folder}. To keep it, put your own addresses and names into its files, and check them:',
+    'The design “{name}” is now in the folder “{folder}”. To keep it, put your own addresses and names into its files, and check them:',
   ),
   change: tr('Give the new nodes in “{folder}” their real addresses, and plan the steps:'),
   recommended: tr('Write the recommended design instead.'),
