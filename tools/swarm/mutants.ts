@@ -68,8 +68,8 @@ const elections: readonly Mutant[] = [
   mutant(
     'enters the next term for a pre-vote',
     'roles/become.ts',
-    'enter(node, Role.PreCandidate);',
-    'node.term++;\n  enter(node, Role.PreCandidate);',
+    'enter(node, RaftRole.PreCandidate);',
+    'node.term++;\n  enter(node, RaftRole.PreCandidate);',
   ),
   mutant(
     'follows the term of a pre-vote',
