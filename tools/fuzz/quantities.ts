@@ -203,7 +203,8 @@ const definitions: Readonly<Record<string, Definition>> = {
     reference: (text) =>
       withUnit(
         /^\s*([+-]?(?:\d[\d_]*(?:\.\d+)?|\.\d+)(?:[eE][+-]?\d+)?)\s*([a-zA-Z]*)\s*$/,
-        plainDigits(text),
+        // `Kbyte` is another spelling of `KB`.
+        plainDigits(text).replace(/(?<=\d ?[kmgt])bytes?$/i, 'B'),
         (unit, number) =>
           unit === '' && Number(number.replaceAll('_', '')) === 0 ? [1n, 1n] : planUnit(unit),
       ),
