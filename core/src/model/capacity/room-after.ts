@@ -23,7 +23,7 @@ import { endsInAnyOrder } from './losses/any-order';
 import { type Overflow, overflowOf } from './losses/overflow';
 import { repairableData } from './losses/repair-way';
 import { fleetWithOtherBytes } from './other-bytes';
-import { crowdedCopies, placedCopies } from './placed-copies';
+import { crowdedCopies, placedCopies, proportionalCopies } from './placed-copies';
 import { sampledCopies, staysBelowInAnySample } from './sampled-copies';
 import { isBeyond } from './usage';
 
@@ -181,7 +181,12 @@ function roomWith(
   // the node counts of the `size` command rely on that.
   const crowded = crowdedCopies(remainingGroups, rules);
   const crowdedFill = highestTargetFill(crowded);
-  const overflow = overflowOf(remainingGroups, rules, (store) => isBeyond(fillOf(store), stopFill));
+  // A domain that is full already does not overflow in a repair that gives it nothing.
+  const dueBefore = heldByNode(proportionalCopies(groups, rules));
+  const isDueMore = ({ group, process: store, held }: StoreWithCopies) =>
+    isBeyond(held, dueBefore.get(group.machines[0]?.[store.index]) ?? 0);
+  const isTooFull = (store: StoreWithCopies) => isBeyond(fillOf(store), stopFill);
+  const overflow = overflowOf(remainingGroups, rules, isTooFull, isDueMore);
   if (isBeyond(crowdedFill, fullAt)) return { ...figures, state: 'short', isClose: false, overflow };
   const freeBytes = (store: StoreWithCopies) => {
     const limitBytes = fullAt * diskOf(store.group, store.process);

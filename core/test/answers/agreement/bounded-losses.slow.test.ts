@@ -162,6 +162,26 @@ describe('bounding the losses of unequal disks', () => {
     assert.deepEqual(tallyOf(survivalOf(filesOf(tight))), tallyOf(survivalOf(filesOf(tight, true))));
   });
 
+  it('blames no repair in a large zone for the small zones that were full before', () => {
+    // With five replicas, two small zones hold three copies of all data on five disks. The large zone is a third full.
+    const lopsided: Drawn = {
+      zones: [10, 2, 3],
+      racks: 2,
+      replicas: 5,
+      storesEach: 1,
+      fill: 52,
+      qpsEach: 8000,
+      step: 106,
+      level: 'zone',
+    };
+    const inLargeZone = survivalOf(filesOf(lopsided, true))
+      .levels.flatMap(({ failures }) => failures)
+      .filter(({ domains }) => domains.every((domain) => domain.includes('host=h0-')));
+    // Ten hosts fail alone, and in 10 × 9 / 2 pairs.
+    assert.equal(sum(inLargeZone.map(({ count }) => count)), 10 + 45);
+    assert.deepEqual([...new Set(inLargeZone.map(({ healing }) => healing.outcome))], ['full']);
+  }).timeout(0);
+
   for (const [command, answerOf] of [
     ['survive', (files: InputFile[]) => tallyOf(survivalOf(files))],
     ['size', sizeOf],

@@ -19,12 +19,14 @@ const holdsTikvData = ({ process: store, held }: StoreWithCopies) => store.compo
 
 /**
  * Returns the widest domain among `groups` whose stores are all too full while the copies are as far apart as possible,
- * and hold less once PD gives that up. The result is undefined if the copies can stay apart.
+ * and hold less once PD gives that up. One of them must be a target of the repair. The result is undefined if the copies
+ * can stay apart.
  */
 export function overflowOf(
   groups: readonly FleetGroup[],
   rules: readonly CopyRule[],
   isTooFull: (store: StoreWithCopies) => boolean,
+  isTarget: (store: StoreWithCopies) => boolean = () => true,
 ): Overflow | undefined {
   const apart = proportionalCopies(groups, rules);
   if (!apart.some(isTooFull)) return undefined;
@@ -38,6 +40,7 @@ export function overflowOf(
     [...groupBy(stores, ({ store }) => domainOf(store)).values()].find(
       (domain) =>
         domain.every(({ store }) => isTooFull(store)) &&
+        domain.some(({ store }) => isTarget(store)) &&
         isBeyond(sum(domain.map(({ givenAway }) => givenAway)), 0),
     )?.[0].store.group;
   const depths = Math.max(0, ...apart.map(({ group }) => group.location.size));
