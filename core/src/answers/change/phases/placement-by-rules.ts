@@ -28,7 +28,15 @@ import {
 } from './mirrored-settings';
 import { addConfiguringStep, changeRules, rulesDraft, rulesStep } from './placement-steps';
 import { addLabelDeletions, relabel } from './relabel';
-import { extraRulesOf, placesText, type RuleSite, rulesNotIn, sitesOf, withFences } from './rule-stages';
+import {
+  extraRulesOf,
+  mayUse,
+  placesText,
+  type RuleSite,
+  rulesNotIn,
+  sitesOf,
+  withFences,
+} from './rule-stages';
 import { addScaleInSteps, redeploy } from './scale-in';
 import { addScaleOutSteps } from './scale-out';
 import { isUp } from './waves';
@@ -51,6 +59,12 @@ const shrinkOthersStep: StepKind = {
   ...rulesStep,
   title: tr('Change the replicas outside {places}'),
   ifSkipped: tr('PD drops the replicas in any order, so one zone may hold half the voters of a Region.'),
+};
+
+const unisolatedStep: StepKind = {
+  ...rulesStep,
+  title: tr('Change the placement rules, but leave out isolation_level for now'),
+  ifSkipped: tr('PD gives no replica to a rule that has an isolation_level and no replica yet.'),
 };
 
 const emptySitesStep: StepKind = {
@@ -86,7 +100,8 @@ export const placeByRules: Phase = (runbook) => {
   ];
   if (!changesRules) refuseOutranked(runbook, wanted);
   const growth = copiesUnder(wanted) - copiesUnder(old);
-  const [arriving, departing] = canBeStaged(runbook, [...old, ...wanted])
+  const isStaged = canBeStaged(runbook, [...old, ...wanted]);
+  const [arriving, departing] = isStaged
     ? [sitesAmong(runbook.described, wanted, joining), sitesAmong(runbook.described, old, leaving)]
     : [[], []];
   const fenced = withFences(old, arriving);
@@ -99,6 +114,7 @@ export const placeByRules: Phase = (runbook) => {
     addStage(runbook, fillSitesStep, arriving, [...fenced, ...firstAdded], true);
   if (growth < 0 && lastKept.length > 0)
     addStage(runbook, shrinkOthersStep, departing, [...withFences(wanted, departing), ...lastKept], true);
+  if (isStaged && arriving.length + departing.length === 0) fillNewRules(runbook, wanted, joining);
   if (removed.some(isStore)) lowerMaxReplicas(runbook);
   const stillGrows = copiesUnder(wanted) > copiesUnder(mainRulesOf(runbook.described.rules));
   // A policy may need to change before the stores can leave, so then nothing waits for their removal.
@@ -114,6 +130,20 @@ export const placeByRules: Phase = (runbook) => {
   addLabelDeletions(runbook, true);
   followSettingsAgain(runbook);
 };
+
+/**
+ * Gives the rules that only the `joining` stores match their first copies. With an isolation level, PD refuses every
+ * store for a rule without a copy. Source: tikv/pd pkg/schedule/filter/filters.go, isolationFilter.
+ */
+function fillNewRules(runbook: Runbook, wanted: readonly PdRule[], joining: readonly Instance[]): void {
+  const present = runbook.described.stores.flatMap(({ node, store }) =>
+    node.role === 'tikv' && joining.every(({ id }) => id !== node.id) ? store : [],
+  );
+  const isStuck = (rule: PdRule) => rule.isolationLevel !== '' && !mayUse(rule, present);
+  if (joining.length === 0 || !wanted.some(isStuck)) return;
+  const rules = wanted.map((rule) => (isStuck(rule) ? { ...rule, isolationLevel: '' } : rule));
+  addStage(runbook, unisolatedStep, [], rules, true);
+}
 
 /** Returns true if the files change the rules that PD has, and these add up: they share a group, and override nothing. */
 function canBeStaged(

@@ -20,7 +20,8 @@ export function rulesNotIn(rules: readonly PdRule[], others: readonly PdRule[]):
   return rules.filter((rule) => others.every((other) => ruleKey(other) !== ruleKey(rule)));
 }
 
-const mayUse = ({ labelConstraints }: PdRule, stores: readonly Store[]) =>
+/** Returns true if a rule may put a copy on one of these stores. */
+export const mayUse = ({ labelConstraints }: PdRule, stores: readonly Store[]) =>
   stores.some((store) => matchesConstraints(store, labelConstraints));
 
 /** Returns the sites of `rules` that have some of the `moving` stores, and none of the `others`. */

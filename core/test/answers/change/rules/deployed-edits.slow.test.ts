@@ -88,6 +88,13 @@ describe('a deployed edit', function () {
         assertHasWay('back', deployed.result, start);
         assertHasWay('on', deployed.result, next.result);
       }),
-      { ...runs(40, 2), examples: [[nearLimit, 'leaders zone=z1', 'leaders zone=z2']] },
+      {
+        ...runs(40, 2),
+        examples: [
+          [nearLimit, 'leaders zone=z1', 'leaders zone=z2'],
+          // The followers' rule gets an isolation level, and only the new stores match it.
+          [{ tikv: [1, 1, 1], levels: ['zone', 'host'], plan }, 'leaders zone=z1', 'layout three-regions'],
+        ],
+      },
     ));
 });
