@@ -48,6 +48,14 @@ const unsettled: Layout = (() => {
   return { others: [{ ...savedStores(1200), text }] };
 })();
 
+/** The stores with these ids are being removed. Those from 9 to 12 are all of z3. */
+function removing(ids: readonly number[], pd: object = {}): Layout {
+  const text = savedStores(1200).text.replace(/"id":(\d+),"address":"[^"]+","state_name":"Up"/g, (all, id) =>
+    ids.includes(Number(id)) ? all.replace('"Up"', '"Offline"') : all,
+  );
+  return { pd, others: [{ ...savedStores(1200), text }] };
+}
+
 describe('a planned stop', () => {
   // biome-ignore format: a table
   const rows: readonly [what: string, layout: Layout, stop: string, answer: string, offline: number, waves: number][] = [
@@ -64,6 +72,7 @@ describe('a planned stop', () => {
     ['a store while one of another zone is busy', reporting('"is_busy":true'), '10.0.2.11', 'unknown', 0, 1],
     ['a store while the list of stores has pending peers in another zone', reporting('"pending_peer_count":7'), '10.0.2.11', 'unknown', 0, 1],
     ['a zone while another has too many replicas', unsettled, 'zone=z3', 'unknown', 0, 4],
+    ['a zone while PD empties another', removing([9, 10, 11, 12]), '10.0.2.11,10.0.2.12', 'unknown', 0, 2],
     ['the zone of the busy store', reporting('"is_busy":true'), 'zone=z1', 'ok', 0, 1],
     ['the zone of the store that lags', lagging('pending'), 'zone=z2', 'ok', 0, 1],
     ['a zone that has all replicas of a tenth of the data', pinned, 'zone=z3', 'failed', 0.1, 4],
@@ -95,6 +104,16 @@ describe('a planned stop', () => {
         Math.abs((together?.unavailable ?? -1) - offline) <= offline / 10,
         `${together?.unavailable}`,
       );
+    });
+
+  // biome-ignore format: a table
+  for (const [what, layout, stop] of [
+    ['one store while PD empties another zone', removing([9, 10, 11, 12]), '10.0.2.11'],
+    ['a zone while another keeps some stores', removing([9]), 'zone=z2'],
+    ['a zone that isolation-level keeps at one replica', removing([9, 10, 11, 12], { 'replication.isolation-level': 'zone' }), 'zone=z2'],
+  ] as const)
+    it(`of ${what} is safe`, () => {
+      assert.equal(planned(filesOf(layout), { stop: [stop] }).together?.answer, 'safe');
     });
 
   it('of a named store leaves the other processes of its machine running', () => {

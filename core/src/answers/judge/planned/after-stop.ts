@@ -24,7 +24,7 @@ import { chancesInAnyZones, rangeInAnyZones, storesInGuessedZones } from '../gue
 import type { SurvivalModel } from '../model';
 import { lagOf, suspectStoresOf } from './lagging-peers';
 import { syncTestOf } from './synchrony';
-import { isUnsettled } from './unsettled';
+import { isUnsettled, lastLeavingOf } from './unsettled';
 
 const caughtUp = tr(
   'the replicas on {names} are up to date, although PD lists pending peers or a busy store there',
@@ -32,6 +32,7 @@ const caughtUp = tr(
 const settled = tr(
   'PD has finished spreading the replicas, although the stores’ counts show that it has not',
 );
+const notMoved = tr('PD moves no replica there from {names}, which is being removed');
 const inOneZone = tr('all stopped TiKV Pods are in one zone');
 
 /** Returns the nodes of a stop in the form that the judge takes. */
@@ -46,7 +47,8 @@ export function lossByStop(models: Models, domain: FailureDomain): AfterLoss {
   const quorums = quorumsInAnyZones(models[0], domain);
   if (quorums) return withFields(after, { quorums, isGuess: undefined });
   const onlyIf =
-    after.quorums.maxOffline === 0 && (catchUpProviso(models, domain) ?? settledProviso(models, domain));
+    after.quorums.maxOffline === 0 &&
+    (catchUpProviso(models, domain) ?? settledProviso(models, domain) ?? removalProviso(models, domain));
   return onlyIf ? withFields(after, { quorums: { ...after.quorums, onlyIf } }) : after;
 }
 
@@ -56,6 +58,18 @@ function settledProviso([main, otherClass]: Models, { stores }: FailureDomain): 
   return stores.length > 0 && count > spareMembers(main.placed) && !otherClass && isUnsettled(main)
     ? message(settled)
     : undefined;
+}
+
+/** Returns what must hold if the stopped stores can gain a majority from a store that is being emptied. */
+function removalProviso(models: Models, { stores }: FailureDomain): Message | undefined {
+  const sources = models.flatMap((model) => {
+    const isTarget = (store: number) =>
+      !model.leaving.has(store) && model.ruleParts.some(({ members, votes }) => votes && members.has(store));
+    const off = [...new Set([...model.down, ...stores])];
+    return stores.some(isTarget) && off.length > spareMembers(model.placed) ? lastLeavingOf(model) : [];
+  });
+  const names = [...new Set(sources)].flatMap((store) => models[0].byRole.stores[store]?.id ?? []);
+  return names.length > 0 ? message(notMoved, { names: abbreviatedList(names, 3) }) : undefined;
 }
 
 /** Returns what must hold if the stop needs a store that may be behind, as a clause that follows "if". */

@@ -1,4 +1,4 @@
-/** Finds out from the stores' counts whether the replicas are still on their way to where the rules want them. */
+/** Finds out from the stores' counts and states whether the replicas are still on their way to where the rules want them. */
 
 import { groupBy } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
@@ -26,4 +26,18 @@ export const isUnsettled = remembered(
         (failedCopyBounds(part, new Set(stores), false).most + tolerance) * regions,
     );
   },
+);
+
+/**
+ * Returns the stores that are being removed as the last of their zone, if the other zones then get more replicas of some
+ * Regions than they have now. An isolation level of zones forbids that.
+ */
+export const lastLeavingOf = remembered(({ ruleParts, leaving, down }: SurvivalModel): number[] =>
+  ruleParts.flatMap(({ members, locations, rule, votes, placed }) => {
+    if (leaving.size === 0 || !votes || rule.isolationLevel === locations.levels[0]) return [];
+    const zones = [...groupBy([...members], (store) => locations.values[store]?.[0]?.toLowerCase()).values()];
+    const ending = zones.filter((stores) => stores.every((store) => leaving.has(store) || down.has(store)));
+    const crowds = Math.ceil(placed / (zones.length - ending.length)) > Math.ceil(placed / zones.length);
+    return crowds ? ending.flat().filter((store) => leaving.has(store)) : [];
+  }),
 );
