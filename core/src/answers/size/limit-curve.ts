@@ -25,6 +25,7 @@ import { isBeyond } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import { storeDisks } from '../../model/disks/account/store-disks';
 import { fullestInService } from '../../model/disks/fills';
+import type { Resource } from '../../model/results/resource';
 import { dateAfter } from '../../model/results/size/dates';
 import type { LimitCurve } from '../../model/results/size-result';
 import { lazyInterval } from '../../model/sizing/intervals';
@@ -73,7 +74,7 @@ export function* limitCurve(
   if (shortCounters.length === 0 && hasUnknownDisks(demand)) return null;
   const candidates = shortCounters.length > 0 ? shortCounters : searchedCounters;
   const deciding = firstReachedLimitOf(
-    candidates.map((counter) => withUsages(counter)),
+    candidates.map((counter) => ({ ...withUsages(counter), cause: causeOf(orderOf(counter)) })),
     demand,
   );
   if (deciding === undefined || unknownIfGuessed(described, deciding.usage) !== undefined) return null;
@@ -118,6 +119,12 @@ export function* limitCurve(
     ...toDecidingLimit(reached, useToday, demand, today),
     points,
   };
+}
+
+/** Returns the resource for which the first nodes of an order are bought. */
+function causeOf(order: Order | undefined): Resource | undefined {
+  if (!order?.short || order.because === 'failures') return undefined;
+  return order.short.resource ?? order.because ?? undefined;
 }
 
 /** Returns today's fill of the fullest of unequal disks, for a limit with all nodes up. The judge may only have their mean. */

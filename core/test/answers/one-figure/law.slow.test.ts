@@ -25,6 +25,20 @@ const examples: Readonly<Record<string, Partial<Racked>>> = {
     fill: 0.45,
   },
   'a sale needs CPU after the disks have filled': { sale: 3, isSaved: false },
+  'CPU and disks are both short today': {
+    racks: [
+      [2, 1],
+      [2, 2],
+      [2, 2],
+    ],
+    isolation: true,
+    fill: 0.67,
+    cpu: { tidb: 0.45, tikv: 0.6 },
+    gbPerDay: 0,
+    sale: 2,
+    objective: 'zone',
+    isSaved: false,
+  },
   'the application is in one zone': { isInOneZone: true, cpu: { tidb: 0.2, tikv: 0.2 } },
 };
 

@@ -7,7 +7,7 @@ import { fewest } from '../../../base/collections/fewest';
 import { monthDays } from '../../../base/units/day';
 import { isMachineLevel } from '../../../input/cluster/level-names';
 import type { RepairWay } from '../../../input/formats/plan/plan';
-import type { Component } from '../../results/resource';
+import type { Component, Resource } from '../../results/resource';
 import { type Demand, knowsLoad } from '../../sizing/demand';
 import { daysLeftUntil } from '../../sizing/forecast/deadline';
 import { changesOverTime } from '../../sizing/forecast/forecast';
@@ -22,6 +22,8 @@ export const maxLimitSearchMonths = 96;
 /** The nodes of one component, as the capacity judge sees them. */
 export interface JudgedComponent {
   readonly component: Component;
+  /** The cause of its order. It wins among the resources that run short on the same day. */
+  readonly cause?: Resource | undefined;
   /**
    * Returns the use of each resource, with all nodes up and after each failure. Despite the type's name, the list
    * includes uses below their limits, unless `usagesIn` leaves them out. It may also include other components.
@@ -60,7 +62,8 @@ export function firstReachedLimitOf<One extends JudgedComponent>(
       const scarceAt = (time: number) => shortages(judged, demand, time).map(({ resource }) => resource);
       const daysLeft = daysLeftUntil((time) => scarceAt(time).length > 0, month, demand.forecast);
       // Of two resources that run short within one month, the earlier one decides, as it does for a purchase.
-      const first = scarceAt((daysLeft + 1) / monthDays);
+      const scarce = scarceAt((daysLeft + 1) / monthDays);
+      const first = judged.cause && scarce.includes(judged.cause) ? [judged.cause] : scarce;
       const earlier = first.includes(usage.resource)
         ? undefined
         : closestToLimit(shortages(judged, demand, month).filter(({ resource }) => first.includes(resource)));
