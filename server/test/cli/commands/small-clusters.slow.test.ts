@@ -48,7 +48,12 @@ describe('the first screen for a small cluster', () => {
       /To do.*Add 2 PD/s,
       /today’s data|^ +$/m,
     ],
-    ['names the Raft log on a tiny volume', 'size -', manifest({ storage: '1Gi' }), /Raft\s+log\s+takes/],
+    [
+      'names the Raft log on a tiny volume',
+      'size -',
+      manifest({ storage: '1Gi' }),
+      /Raft\s+log,\s+which\s+takes/,
+    ],
     ['leaves it out on a large one', 'size -', manifest({ storage: '1Ti' }), /of MySQL data/, /Raft\s+log/],
     [
       'prints no command that its advice does not need',
