@@ -9,6 +9,9 @@ import {
   signatureOf,
 } from './checker';
 
+/** The library exports no symbol, so no program can read a field whose key is one. The checker calls those `__@…`. */
+const isNamed = ({ name }: Field) => !name.startsWith('__@');
+
 /**
  * Prints the exports of a module as one declaration file, with only the types that its functions reach.
  * Generic and inherited types are written out. Of an exported type only the name is kept, because the functions have its shape.
@@ -47,7 +50,7 @@ export function declarationsOf(checker: Checker, entry: string): string {
     // The name is recorded first, because a type may contain itself.
     names.set(type.id, name);
     const fields = [
-      ...propertiesOf(checker, type).map(printField),
+      ...propertiesOf(checker, type).filter(isNamed).map(printField),
       ...type
         .getIndexInfos()
         .map(({ keyType, valueType }) => `[key: ${print(keyType)}]: ${print(valueType)}`),
