@@ -3,11 +3,16 @@
 import { groupBy } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
-import { failedCopyBounds } from '../copies/rule-parts';
+import { failedCopyBounds, type RulePart } from '../copies/rule-parts';
 import type { SurvivalModel } from '../model';
 
 /** The counts of a running cluster are off by this share, because PD keeps moving a few replicas. */
 const tolerance = 0.05;
+
+/** Groups the stores of a rule by its first location label. PD compares labels without case. */
+function storesByZone({ members, locations }: RulePart): number[][] {
+  return [...groupBy([...members], (store) => locations.values[store]?.[0]?.toLowerCase()).values()];
+}
 
 /**
  * Returns true if a zone has more replicas than the rule puts there. PD's balancer may then move the surplus to any other
@@ -18,9 +23,7 @@ export const isUnsettled = remembered(
     const [part, otherPart] = ruleParts;
     if (peers === undefined || copysets || part === undefined || otherPart !== undefined) return false;
     const regions = sum(peers) / placed;
-    return [
-      ...groupBy([...part.members], (store) => part.locations.values[store]?.[0]?.toLowerCase()).values(),
-    ].some(
+    return storesByZone(part).some(
       (stores) =>
         sum(stores.map((store) => peers[store] ?? 0)) >
         (failedCopyBounds(part, new Set(stores), false).most + tolerance) * regions,
@@ -33,9 +36,10 @@ export const isUnsettled = remembered(
  * Regions than they have now. An isolation level of zones forbids that.
  */
 export const lastLeavingOf = remembered(({ ruleParts, leaving, down }: SurvivalModel): number[] =>
-  ruleParts.flatMap(({ members, locations, rule, votes, placed }) => {
+  ruleParts.flatMap((part) => {
+    const { locations, rule, votes, placed } = part;
     if (leaving.size === 0 || !votes || rule.isolationLevel === locations.levels[0]) return [];
-    const zones = [...groupBy([...members], (store) => locations.values[store]?.[0]?.toLowerCase()).values()];
+    const zones = storesByZone(part);
     const ending = zones.filter((stores) => stores.every((store) => leaving.has(store) || down.has(store)));
     const crowds = Math.ceil(placed / (zones.length - ending.length)) > Math.ceil(placed / zones.length);
     return crowds ? ending.flat().filter((store) => leaving.has(store)) : [];
