@@ -13,7 +13,7 @@ import { podsWithAssumedZone } from '../../input/formats/operator/domains';
 import { rolesWithUnknownCpu } from '../../model/capacity/load-assumptions';
 import type { Description } from '../../model/description/describe';
 import { type Fact, factSources } from '../../model/description/facts';
-import { guessedMachines } from '../../model/description/nodes';
+import { guessedMachines, isOnUnknownNode } from '../../model/description/nodes';
 import { mustPodsBeApart } from '../../model/description/pods-apart';
 import type { Service } from '../../model/results/service';
 import type { Topic } from '../../model/results/statements/remark';
@@ -142,9 +142,8 @@ export function tidbAssumptions(described: Description): Assumption[] {
  * scheduling rules keep them apart.
  */
 function ownNodeAssumptions(described: Description, role: Role): Assumption[] {
-  // A Pod whose Node is unknown has the placeholder machine `pod ID`.
   const mayShare = () =>
-    described.nodes.some((node) => node.role === role && node.machine === `pod ${node.id}`) &&
+    described.nodes.some((node) => node.role === role && isOnUnknownNode(node)) &&
     !mustPodsBeApart(described, role);
   const template = described.crowdings?.length ? messages.guessedNodes : mayShare() && messages.ownNodes;
   return template ? [shown('pods:nodes', template, [podsSource])] : [];

@@ -9,9 +9,13 @@ import { unnamedZoneSpread, wouldSitesLocateStores } from '../../input/formats/o
 import { isZoneSpread } from '../../input/formats/operator/scheduling';
 import type { Description } from '../../model/description/describe';
 import { memberRoles } from '../../model/description/failures/levels';
+import { isOnUnknownNode } from '../../model/description/nodes';
 import { unknownConstraints } from '../../model/description/pods/assumptions';
 import { levelWord } from '../../model/results/names';
 import type { NextStep } from '../../model/results/next-step';
+import type { AnswerOutcome } from '../../model/results/outcome';
+import { locationStep } from '../diagnosis/advice/collect';
+import { commandTargetOf } from '../diagnosis/advice/command-target';
 import type { SurvivalModel } from '../judge/model';
 
 const messages = {
@@ -30,16 +34,25 @@ const messages = {
   nodes: tr('{count} {name}'),
 };
 
+/** The conditions that stay unknown while no file shows the Nodes of the Pods. */
+const settledByPodList: readonly AnswerOutcome['decidedBy'][] = ['level', 'pd', 'tidb'];
+
 /**
  * Returns at most one step. It asks for the missing locations on the coarsest level that lacks any. If no location is
  * missing and the cluster has no PD members, it asks for those.
  */
-export function locationSteps({ described, levels }: SurvivalModel): Unrendered<NextStep>[] {
-  if (described.isKubernetes)
-    return described.unknownLabels.length > 0 ||
-      described.demand.subject.cluster.unevenRoles?.includes('tikv')
-      ? [podStep(described)]
-      : [];
+export function locationSteps(
+  { described, levels }: SurvivalModel,
+  { status, decidedBy }: Pick<AnswerOutcome, 'status' | 'decidedBy'>,
+): Unrendered<NextStep>[] {
+  if (described.isKubernetes) {
+    const { unknownLabels, hasUnnamedZones, demand, nodes } = described;
+    if (unknownLabels.length > 0 || hasUnnamedZones || demand.subject.cluster.unevenRoles?.includes('tikv'))
+      return [podStep(described)];
+    const needsNodes =
+      status === 'unknown' && settledByPodList.includes(decidedBy) && nodes.some(isOnUnknownNode);
+    return needsNodes ? [locationStep(commandTargetOf(described, []))] : [];
+  }
   const steps = levels.flatMap(({ level, domains }) => {
     const unlocatedNodes = memberRoles.flatMap((role) => {
       // `possibleMembers` lists the nodes of unknown location that may be in a domain.

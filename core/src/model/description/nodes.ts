@@ -141,3 +141,8 @@ function machineOf(instance: Instance, { replication, kubernetes }: Cluster): st
   const kubernetesNode = domains.get('kubernetes.io/hostname');
   return kubernetesNode === undefined ? `pod ${instance.id}` : `node ${kubernetesNode}`;
 }
+
+/** Returns true for a Pod whose Kubernetes Node no file shows. Its machine is then the placeholder `pod ID`. */
+export function isOnUnknownNode({ id, machine }: Node): boolean {
+  return machine === `pod ${id}`;
+}
