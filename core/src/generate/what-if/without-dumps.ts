@@ -154,7 +154,8 @@ function amountEntries(running: Description, stated: Description, isPrecise = fa
     {
       path: ['observed', 'storeUsed'],
       value: subject.measured.usedBytes?.value.mid,
-      print: (total: number) => sizeText(total / storeCount, 'binary'),
+      // The used space decides how many nodes are needed, and three digits can put it on the other side of a limit.
+      print: (total: number) => preciseSize(total / storeCount),
     },
     {
       path: ['observed', 'tiflashUsed'],
@@ -162,7 +163,7 @@ function amountEntries(running: Description, stated: Description, isPrecise = fa
       value:
         subject.measured.tiflashBytes &&
         subject.measured.tiflashBytes.value.mid * (tiflashCopiesOf(classes) / subject.tiflashCopies || 1),
-      print: (total: number) => sizeText(total, 'binary'),
+      print: preciseSize,
     },
   ];
   const statedAmounts = amountsOf(stated);

@@ -139,6 +139,13 @@ describe('the copy of a cluster without its saved stores', () => {
     });
   }
 
+  // After the loss of one of nine stores, the others would be 80.1 % full, against a limit of 80 %.
+  it('has the same needs with disks that are just over a limit', () => {
+    // biome-ignore format: The racks are easier to check on one line.
+    const racks = [[2, 1], [2, 2], [2, 2]];
+    assertSameFigures({ tikv: { ...base, racks, isolation: false, fill: 0.67, gbPerDay: 4 }, tiflash: [] });
+  });
+
   it('has the same needs, uses and dates for drawn clusters', () => {
     const store = fc
       .tuple(fc.constantFrom(600, 600, 2000), fc.integer({ min: 5, max: 70 }))
