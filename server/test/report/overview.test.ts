@@ -104,7 +104,7 @@ describe('the overview', () => {
     const manifest = readFileSync('samples/kubernetes/tidb-cluster.yaml', 'utf8');
     assert.match(
       firstScreenOf(overview('', 'en', manifest)).tasks[0] ?? '',
-      /^\? The Nodes are assumed .*sites/,
+      /^\? List the zones .* sites .*Add to the plan file…/,
     );
   });
 
