@@ -100,6 +100,15 @@ describe('the overview', () => {
     assert.doesNotMatch(textOf(overview('')), /plan lacks|no queries|disk not checked|[:✎] ✎/);
   });
 
+  it('names a missed objective once, and sets a long word in smaller type', () => {
+    const plan = `${planOf('data: 10 TB, qps: 20k, growth: 0', 'objectives: { survive: zone }')}\nobserved: { tidbCpu: 78 % }`;
+    const markup = overview(plan);
+    const { tasks } = firstScreenOf(markup);
+    // Two of three TiDB carry 78 % × 3 ÷ 2.
+    assert.equal(tasks.filter((task) => task.includes('117 %')).length, 1);
+    assert.match(markup, /<dd class="value long">Overloaded</);
+  });
+
   it('says how to settle the guessed zones of a manifest', () => {
     const manifest = readFileSync('samples/kubernetes/tidb-cluster.yaml', 'utf8');
     assert.match(

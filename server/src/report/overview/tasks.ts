@@ -31,7 +31,7 @@ export function overviewTasks(screen: Screen, cluster: ClusterReport, view: View
     sign: typeof task.sign === 'string' ? task.sign : screen.outcome.status,
     ...buttonsOf(task, screen, cluster, view),
   }));
-  const findings = findingTasks(cluster, view);
+  const findings = findingTasks(cluster, namesMissedObjective(screen, cluster), view);
   // A fix that prevents the outage replaces the advice for it.
   const tasks = cluster.mistake && findings.length > 0 ? own.filter(({ id }) => id !== 'failures') : own;
   return worstTasksFirst([...tasks, ...findings.slice(0, Math.max(1, maxTasks - tasks.length))]);
@@ -80,13 +80,19 @@ function isGuessed({ todo: [action] }: Screen, { chips = [] }: ClusterReport): b
   return chips.some(({ isGuess, key }) => isGuess && action?.step?.keys?.includes(key));
 }
 
+/** Returns true if a missed objective has a row of its own, which its finding would only repeat. */
+function namesMissedObjective({ also }: Screen, { objectives = [] }: ClusterReport): boolean {
+  return objectives.some(({ status, topic }) => status === 'failed' && also.some(({ id }) => id === topic));
+}
+
 /** Returns the errors and warnings. The one whose fix prevents an outage comes first. */
-function findingTasks(cluster: ClusterReport, view: View): TodoItem[] {
+function findingTasks(cluster: ClusterReport, skipsObjectives: boolean, view: View): TodoItem[] {
   const { file, otherFiles, mistake } = cluster;
   const tasks = worstFirst([file, ...otherFiles]).flatMap(({ path, finding }) => {
     const { severity, code, range, message, fixes } = finding;
     const isMistake = mistake?.code === code && mistake.path === path && mistake.line === range.start.line;
     if (!isMistake && severity !== 'error' && severity !== 'warning') return [];
+    if (skipsObjectives && code === 'plan/objective-missed') return [];
     const line = formatIn(view.language)(messages.line, { line: range.start.line + 1 });
     const place = placeLink(path, range.start, view, path === file.path ? line : undefined);
     const [fix] = fixes;

@@ -7,6 +7,8 @@ import { html, type Markup, prose } from '../markup';
 
 /** A longer value is set in smaller type, so that it stays within its box. */
 const maxLargeLength = 11;
+/** A value with a longer word gets that type too, so that the word does not break. */
+const maxLargeWordLength = 9;
 
 /** Returns the figures as a row of boxes, or undefined if there are none. A click on an assumption asks for the value. */
 export function figureRow(figures: readonly KeyFigure<string>[], view: View): Markup | undefined {
@@ -23,7 +25,9 @@ export function figureRow(figures: readonly KeyFigure<string>[], view: View): Ma
             'ask',
           )
         : undefined;
-    const isLong = value.length + (suffix?.length ?? 0) / 2 > maxLargeLength;
+    const isLong =
+      value.length + (suffix?.length ?? 0) / 2 > maxLargeLength ||
+      value.split(/\s/).some((word) => word.length > maxLargeWordLength);
     return html`<div class="${status}" data-figure="${id}"><dt>${label}${mark}</dt><dd class="value${isLong ? ' long' : ''}">${prose(value)}${suffix && html` <small>${suffix}</small>`}</dd>${note && html`<dd>${question ?? prose(note)}</dd>`}</div>`;
   };
   return figures.length === 0 ? undefined : html`<dl class="tiles">${figures.map(box)}</dl>`;
