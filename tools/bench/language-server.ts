@@ -61,7 +61,7 @@ export async function measureBareLenses(
     const lenses = await client.ask<CodeLens[]>('textDocument/codeLens', uri);
     values.push(performance.now() - from);
     await client.stop();
-    if (!lenses.some(({ command }) => command?.title.includes('Fits')))
+    if (!lenses.some(({ command }) => /Room for|Fits/.test(command?.title ?? '')))
       throw new Error('There is no lens for storage.');
   }
   return [

@@ -13,7 +13,7 @@ export async function measureNearlyFull({ server }: Build): Promise<Figure[]> {
   const lenses = async () => JSON.stringify(await client.ask('textDocument/codeLens', uri));
   await lenses();
   await pause(5000);
-  if (!/Add \d+ TiKV now/.test(await lenses())) throw new Error('The cluster has no shortage.');
+  if (!/(Add|Needs) \d+ TiKV/.test(await lenses())) throw new Error('The cluster has no shortage.');
   const time = async (
     count: number,
     from: string,
