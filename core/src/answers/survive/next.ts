@@ -39,7 +39,7 @@ const settledByPodList: readonly AnswerOutcome['decidedBy'][] = ['level', 'pd', 
 
 /**
  * Returns at most one step. It asks for the missing locations on the coarsest level that lacks any. If no location is
- * missing and the cluster has no PD members, it asks for those.
+ * missing and the cluster has no PD members, it asks for those. On Kubernetes, it asks where the Pods run.
  */
 export function locationSteps(
   { described, levels }: SurvivalModel,
