@@ -32,7 +32,7 @@ const factsToReport = {
     command: 'regionwise design topology.plan.yaml',
   },
   servers: {
-    what: tr('The PD members or the TiDB servers'),
+    what: tr('The full list of PD members and TiDB servers'),
     ...adviceToImportView('cluster_info'),
   },
   version: { what: tr('The version of TiDB'), ...adviceToImportView('cluster_info') },
