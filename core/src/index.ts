@@ -10,15 +10,15 @@ import { toEnd } from './base/steps';
 import { check as checkFiles } from './check/check';
 import { alerts as alertRules } from './commands/alerts';
 import { change as planChange } from './commands/change';
-import { comparing, plainComparison } from './commands/compare/compare';
+import { plainComparison } from './commands/compare/compare';
 import { call } from './commands/library/call';
+import { compareFiles } from './commands/library/compare';
 import { linkFiles } from './commands/library/link-files';
+import { answerWith, finishingPreviews, openInput } from './commands/library/open';
 import { withOneEntryPerSource } from './commands/library/origins';
 import { overviewFor } from './commands/library/overview';
-import { withPasted, withPastedSteps } from './commands/library/pasted';
 import { publishedAnswer, withPublishedPreviews } from './commands/library/published';
 import { inOwnFiles } from './commands/library/set-findings';
-import { withSetKeys } from './commands/library/set-keys';
 import { plainSize, sizeLazily } from './commands/library/size';
 import { surviveFor } from './commands/library/survive';
 import type {
@@ -86,23 +86,17 @@ export type {
  */
 export function check(files: readonly InputFile[], options: CheckOptions = {}): Outcome<CheckResult> {
   // `call` validates the options and fills in their defaults.
-  return call('check', [files], options, (validOptions) =>
-    withPasted(
-      files,
-      { ...validOptions, isCheck: true },
-      (preparedFiles) =>
-        withSetKeys(preparedFiles, { ...validOptions, isCheck: true }, (edited) => ({
-          ok: true,
-          result: inOwnFiles(
-            checkFiles(edited, { keepsFigures: false, ...validOptions }),
-            preparedFiles,
-            edited,
-          ),
-        })),
-      // A pasted file may have become several files, or none. This gives the result one entry for each input file.
-      withOneEntryPerSource,
-    ),
-  );
+  return call('check', [files], options, (validOptions) => {
+    const input = openInput(files, 'findings', validOptions);
+    if (!input.ok) return input;
+    const { files: edited, unedited = edited, sources, finish } = input.result;
+    const checked = checkFiles(edited, { keepsFigures: false, ...validOptions });
+    const answer = finish({ ok: true, result: inOwnFiles(checked, unedited, edited) });
+    // A pasted file may have become several files, or none. This gives the result one entry for each input file.
+    return answer.ok && sources
+      ? { ok: true, result: withOneEntryPerSource(answer.result, sources) }
+      : answer;
+  });
 }
 
 /** Returns one row for each cluster of the files, the worst first, with the orders and the costs of all. */
@@ -122,28 +116,19 @@ export function survive(files: readonly InputFile[], options: SurviveOptions = {
 
 /** Simulates one failure or a scenario file in virtual time. The same seed gives the same result. */
 export function simulate(files: readonly InputFile[], options: SimulateOptions): Outcome<SimulateResult> {
-  const found =
-    options?.scenario === undefined
-      ? call('failure', [files], options, (validOptions) =>
-          withPastedSteps(
-            files,
-            { ...withPublishedPreviews(validOptions, simulateSummary), isAboutFailures: true },
-            (preparedFiles, onStep) =>
-              withSetKeys(preparedFiles, validOptions, (edited) =>
-                simulateFailure(edited, { seed: 1, how: 'crash', fail: '', ...validOptions, onStep }),
-              ),
-          ),
-        )
-      : call('scenario', [files], options, (validOptions) =>
-          withPastedSteps(
-            files,
-            { ...withPublishedPreviews(validOptions, simulateSummary), isAboutFailures: true },
-            (preparedFiles, onStep) =>
-              withSetKeys(preparedFiles, validOptions, (edited) =>
-                simulateScenario(edited, { ...validOptions, onStep }),
-              ),
-          ),
-        );
+  const found = call(
+    options?.scenario === undefined ? 'failure' : 'scenario',
+    [files],
+    options,
+    (validOptions) =>
+      answerWith(files, 'failures', validOptions, (opened, input) => {
+        const { onStep = () => {} } = withPublishedPreviews(validOptions, simulateSummary);
+        const request = { ...validOptions, onStep: finishingPreviews(input, onStep) };
+        return request.scenario === undefined
+          ? simulateFailure(opened, { seed: 1, how: 'crash', fail: '', ...request })
+          : simulateScenario(opened, request);
+      }),
+  );
   return publishedAnswer(found, options, simulateSummary);
 }
 
@@ -156,9 +141,7 @@ export function size(files: readonly InputFile[], options: SizeOptions = {}): Ou
 /** Reports what the requests from each site wait on the network, what each link carries, and where the leaders belong. */
 export function network(files: readonly InputFile[], options: NetworkOptions = {}): Outcome<NetworkResult> {
   const found = call('network', [files], options, (validOptions) =>
-    withPasted(files, validOptions, (preparedFiles) =>
-      withSetKeys(preparedFiles, validOptions, (edited) => networkOf(edited, validOptions)),
-    ),
+    answerWith(files, 'capacity', validOptions, (opened) => networkOf(opened, validOptions)),
   );
   return publishedAnswer(found, options, networkSummary);
 }
@@ -169,9 +152,7 @@ export function maintenance(
   options: MaintenanceOptions = {},
 ): Outcome<MaintenanceResult> {
   const found = call('maintenance', [files], options, (validOptions) =>
-    withPasted(files, { ...validOptions, isAboutFailures: true, readsDumpsAlone: true }, (preparedFiles) =>
-      withSetKeys(preparedFiles, validOptions, (edited) => planMaintenance(edited, validOptions)),
-    ),
+    answerWith(files, 'failures', validOptions, (opened) => planMaintenance(opened, validOptions)),
   );
   return publishedAnswer(found, options, maintenanceSummary);
 }
@@ -179,18 +160,14 @@ export function maintenance(
 /** Makes alerting rules for Prometheus from the limits that `size` finds. */
 export function alerts(files: readonly InputFile[], options: AlertsOptions = {}): Outcome<AlertsResult> {
   return call('alerts', [files], options, (validOptions) =>
-    withPasted(files, validOptions, (preparedFiles) =>
-      withSetKeys(preparedFiles, validOptions, (edited) => alertRules(edited, validOptions)),
-    ),
+    answerWith(files, 'capacity', validOptions, (opened) => alertRules(opened, validOptions)),
   );
 }
 
 /** Explains what PD does with a cluster, a store or a Region. */
 export function why(files: readonly InputFile[], options: WhyOptions = {}): Outcome<WhyResult> {
   const found = call('why', [files], options, (validOptions) =>
-    withPasted(files, { ...validOptions, isWhy: true }, (preparedFiles) =>
-      withSetKeys(preparedFiles, validOptions, (edited) => explain(edited, validOptions)),
-    ),
+    answerWith(files, 'stores', validOptions, (opened) => explain(opened, validOptions)),
   );
   return publishedAnswer(found, options, whySummary);
 }
@@ -231,8 +208,8 @@ export function change(
   options: ChangeOptions = {},
 ): Outcome<ChangeResult> {
   const found = call('change', [today, wanted], options, (validOptions) =>
-    withSetKeys(linkFiles(today), validOptions, (before) =>
-      withSetKeys(linkFiles(wanted), { ...validOptions, todaysFiles: linkFiles(today) }, (after) =>
+    answerWith(today, 'capacity', validOptions, (before, { unedited = before }) =>
+      answerWith(wanted, 'capacity', { ...validOptions, todaysFiles: unedited }, (after) =>
         planChange({ today: before, wanted: after }, validOptions),
       ),
     ),
@@ -254,10 +231,7 @@ export function compare(
     [today, ...(Array.isArray(others) ? others : [others])],
     options,
     (validOptions) => {
-      const compared = toEnd(
-        comparing(linkFiles(today), others.map(linkFiles), validOptions),
-        validOptions.onStep,
-      );
+      const compared = compareFiles(today, others, validOptions, validOptions.onStep);
       return compared.ok ? { ok: true, result: plainComparison(compared.result.result) } : compared;
     },
   );

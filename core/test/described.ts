@@ -1,11 +1,11 @@
 import { strict as assert } from 'node:assert';
-import { openCluster } from '#core/commands/answer';
 import { type Description, describeCluster } from '#core/model/description/describe';
 import type { InputFile } from '#core/workspace/files';
+import { open } from '#core/workspace/open';
 
 /** Returns the description of the one cluster in these files, with its plan. */
 export function descriptionOf(files: readonly InputFile[]): Description {
-  const opened = openCluster(files, { language: 'en' });
+  const opened = open(files, {}).proposal;
   assert.ok(opened.ok);
   return describeCluster(opened.result.cluster, opened.result.plan);
 }

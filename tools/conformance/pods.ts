@@ -1,13 +1,13 @@
 /** Compares the engine and the answers with the placements of a real kube-scheduler. `measurements/README.md` has the method. */
 
 import { groupBy } from '#core/base/collections/maps';
-import { openCluster } from '#core/commands/answer';
-import { withPasted } from '#core/commands/library/pasted';
+import { openInput } from '#core/commands/library/open';
 import { nodeFilter } from '#core/engines/scheduler/filters';
 import type { KubernetesNodeGroup } from '#core/engines/scheduler/model';
 import { check, type InputFile, survive } from '#core/index';
 import type { Cluster } from '#core/input/cluster/cluster';
 import { podOutcomeOf, schedulingProblemOf } from '#core/input/formats/operator/pod-outcomes';
+import { open } from '#core/workspace/open';
 import { type NodePool, nodeList } from '../../core/test/examples/node-list';
 import { type EventRecording, judgedEvents } from './pod-events';
 import type { Aim, Suite } from './suite';
@@ -87,14 +87,10 @@ function none<Item extends { name: string }>(
 }
 
 function clusterOf(files: readonly InputFile[]): Cluster {
-  let cluster: Cluster | undefined;
-  withPasted(files, { language: 'en' }, (prepared) => {
-    const opened = openCluster(prepared, { language: 'en' });
-    if (opened.ok) cluster = opened.result.cluster;
-    return { ok: true, result: {} };
-  });
-  if (cluster === undefined) throw new Error('A manifest is refused');
-  return cluster;
+  const input = openInput(files, 'failures', { language: 'en' });
+  const opened = input.ok ? open(input.result.files, {}).proposal : input;
+  if (!opened.ok) throw new Error('A manifest is refused');
+  return opened.result.cluster;
 }
 
 function judged({ name, files: written, pools, runs }: Recording) {

@@ -7,6 +7,7 @@ import { withIgnored } from '../answers/conditions/ignored';
 import { withUnread, withUnreadFile } from '../answers/conditions/unread';
 import { withFields } from '../base/collections/lazy-fields';
 import { type Language, message, tr, withoutRepeats } from '../base/messages/message';
+import { paragraph } from '../base/messages/punctuation';
 import { rendered, type Unrendered } from '../base/messages/rendered';
 import type { Cluster } from '../input/cluster/cluster';
 import { dumpCode } from '../input/formats/pd/messages';
@@ -14,7 +15,7 @@ import { startTroubleOf } from '../model/description/pods/pending';
 import { type AnswerOutcome, type ConditionName, nowCondition } from '../model/results/outcome';
 import type { Warned } from '../model/results/results';
 import type { Remark } from '../model/results/statements/remark';
-import { firstErrorId } from '../model/results/statements/remark';
+import { firstErrorId, strayId } from '../model/results/statements/remark';
 import { trouble, withCheck, withRemarks } from '../model/results/verdict';
 import { catalogue } from '../rules/catalogue';
 import { type UnreadFile, unreadHeadlines } from '../workspace/record/entry';
@@ -99,9 +100,20 @@ function fileRemarks(
 ): Unrendered<Remark>[] {
   const { decidedBy, status } = outcome;
   const problem = { part: 'also', rank: 'vital', status: 'unknown' } as const;
-  const unnamed = unread.slice(decidedBy === 'files' && status === 'unknown' ? 1 : 0);
+  const isInHeadline = decidedBy === 'files' && status === 'unknown';
+  const unnamed = unread.slice(isInHeadline ? 1 : 0).filter(({ doubt }) => !doubt.advice);
   const clauses = unnamed.map(({ path, doubt }) => doubt.clause ?? message(messages.unread, { path }));
+  const advised = unread.flatMap(({ path, reason, doubt: { advice } }, index): Unrendered<Remark>[] => {
+    const head = { id: strayId, topic: `files:${path}`, rank: 'vital' } as const;
+    if (advice === undefined) return [];
+    if (!isInHeadline || index > 0) return [{ ...head, ...problem, text: paragraph([reason, advice]) }];
+    return [
+      { ...head, part: 'reason', text: reason },
+      { ...head, part: 'todo', text: advice },
+    ];
+  });
   return [
+    ...advised,
     ...withoutRepeats(clauses).map(
       (why) =>
         ({

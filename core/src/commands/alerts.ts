@@ -15,9 +15,10 @@ import type { AlertsResult } from '../model/results/size/alerts-result';
 import { remarksOf } from '../model/results/statements/remark';
 import { chooseCluster } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
+import { open } from '../workspace/open';
 import { folderOf, nameOf } from '../workspace/paths';
 import type { Workspace } from '../workspace/workspace';
-import { type AnswerOptions, answerOn, openCluster } from './answer';
+import { type AnswerOptions, answerOn } from './answer';
 import type { AlertsOptions } from './library/types';
 
 const noRule = tr('There is no rule for {alerts}. {reason}');
@@ -29,7 +30,7 @@ interface Options extends AnswerOptions, Pick<AlertsOptions, 'selector' | 'set'>
 
 /** Runs the library's `alerts` on the only cluster of the files, or on the one that the options name. */
 export function alerts(files: readonly InputFile[], options: Options): Result<AlertsResult> {
-  const opened = openCluster(files, options);
+  const opened = open(files, options).proposal;
   return opened.ok ? alertsOn(opened.result.workspace, opened.result.cluster, options) : opened;
 }
 
@@ -74,7 +75,7 @@ function commandsFor(
   const { folder = folderOf(cluster.path), selector = [], set = [] } = options;
   const flags = (name: string, values: readonly string[]) => values.flatMap((value) => [name, value]);
   const line = (...words: string[]) => ['regionwise', ...words].map(shellWord).join(' ');
-  const chosen = chooseCluster(workspace, undefined).ok ? [] : [options.cluster ?? cluster.name];
+  const chosen = chooseCluster(workspace, undefined, 'proposed').ok ? [] : [options.cluster ?? cluster.name];
   // A topology with a name of its own often has others beside it, of which this run may know nothing.
   const name = nameOf(cluster.path);
   const isOneOfMany = !cluster.kubernetes && /(?<!^topology)\.ya?ml$/.test(name) && chosen.length === 0;

@@ -1,4 +1,4 @@
-/** Opens the files, chooses one cluster and runs a command on it. The commands share these steps. */
+/** Runs a command on an opened cluster, and adds what the record of its files says. The commands share this step. */
 
 import { figureDaysOf } from '../answers/conditions/figure-days';
 import { shortfallSentence } from '../answers/conditions/missing-replicas';
@@ -15,20 +15,15 @@ import { filesOf } from '../input/cluster/described-in';
 import type { Plan } from '../input/formats/plan/plan';
 import { mayHaveShortfall } from '../model/description/counted-copies';
 import { describeCluster } from '../model/description/describe';
+import type { AnswerOutcome } from '../model/results/outcome';
 import type { InputFileResult, Warned } from '../model/results/results';
+import { plannedId } from '../model/results/statements/remark';
+import { withRemarks } from '../model/results/verdict';
 import { scaledSizeNotes } from '../model/sizing/data-unit';
 import { higherQpsOf } from '../model/sizing/measured/higher-qps';
-import { chooseCluster } from '../workspace/choose-cluster';
-import type { InputFile } from '../workspace/files';
-import type { OpenedCluster } from '../workspace/proposal/proposal';
 import { inputFilesOf } from '../workspace/record/record';
 import { unreadParts } from '../workspace/unread';
-import {
-  openWorkspace,
-  type VersionOptions,
-  type Workspace,
-  type WorkspaceOptions,
-} from '../workspace/workspace';
+import type { VersionOptions, Workspace } from '../workspace/workspace';
 
 const messages = {
   scaledOut: tr(
@@ -55,40 +50,9 @@ export interface AnswerOptions<Preview = never> extends VersionOptions {
 
 type Command<T> = (cluster: Cluster, plan: Plan | undefined, workspace: Workspace) => Result<T>;
 
-/** Reads the files, and returns their only cluster or the one that the options name. */
-export function openCluster(
-  files: readonly InputFile[],
-  options: AnswerOptions & Pick<WorkspaceOptions, 'defaultBase'>,
-  state?: 'today' | 'proposed',
-): Result<OpenedCluster> {
-  const workspace = openWorkspace(files, options);
-  const chosen = chooseCluster(workspace, options.cluster, state);
-  if (!chosen.ok) return chosen;
-  return {
-    ok: true,
-    result: { workspace, cluster: chosen.result, plan: workspace.plans.get(chosen.result) },
-  };
-}
-
-/**
- * Runs `command` on the chosen cluster of the files. Parts of the files that were ignored are listed in the result's
- * `warnings`. An unreadable dump makes the call fail, because the remaining files could give the opposite answer.
- */
-export function answerFrom<T extends Warned>(
-  files: readonly InputFile[],
-  options: AnswerOptions,
-  command: Command<T>,
-  fileOptions?: FileOptions,
-): Result<T> {
-  const opened = openCluster(files, options);
-  return opened.ok
-    ? answerOn(opened.result.workspace, opened.result.cluster, options.language, command, fileOptions)
-    : opened;
-}
-
 /**
  * Runs `command` on a cluster that was chosen already, and adds the errors and warnings of its files to the result.
- * The caller must have checked with `unanswerable` that the cluster can be modelled. With `showsAmount`, the result
+ * The caller must have opened it with `open` or `openIn`. With `showsAmount`, the result
  * itself explains its amount of data.
  */
 export function answerOn<T extends Warned>(
@@ -107,8 +71,7 @@ export function answerOn<T extends Warned>(
   }
   const { path, base, proposed, running } = cluster;
   const shortfall = mayHaveShortfall(cluster) && describeCluster(cluster, plan).shortfall;
-  const remarks = [
-    ...(shortfall ? [shortfallSentence(shortfall)] : []),
+  const planned = [
     ...(base === undefined
       ? []
       : [
@@ -119,13 +82,27 @@ export function answerOn<T extends Warned>(
     ...(proposed?.deployed
       ? [message(messages.undeployed, { count: undeployedStores(proposed.deployed).length })]
       : []),
+  ];
+  const remarks = [
+    ...(shortfall ? [shortfallSentence(shortfall)] : []),
+    ...planned,
     ...(running?.state.mergeNote ? [running.state.mergeNote] : []),
     ...unreadParts(cluster, workspace),
     ...(showsAmount ? [] : scaledSizeNotes(describeCluster(cluster, plan).demand)),
     ...(showsAmount ? [] : [higherQpsOf(plan)?.note ?? []].flat()),
   ];
   const warnings = remarks.map((remark) => render(remark, language));
-  const result = withErrors(answer.result, cluster, workspace, language, fileOptions);
+  const checked = withErrors(answer.result, cluster, workspace, language, fileOptions);
+  // Nodes that do not run yet can reverse an answer, so its reason names them.
+  const reasons = planned.map(
+    (text) => ({ id: plannedId, topic: 'files:planned', part: 'reason', rank: 'vital', text }) as const,
+  );
+  const result =
+    reasons.length === 0
+      ? checked
+      : withFields(checked, {
+          outcome: rendered<AnswerOutcome>(withRemarks(checked.outcome, reasons), language),
+        });
   const inputFiles = inputFilesOf(cluster, workspace).map((file) =>
     rendered<InputFileResult>(file, language),
   );

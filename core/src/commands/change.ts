@@ -48,6 +48,7 @@ import { unreadFiles } from '../workspace/record/record';
 import { unreadParts } from '../workspace/unread';
 import type { Workspace } from '../workspace/workspace';
 import type { AnswerOptions } from './answer';
+import { provingFailure } from './by-estimate';
 import { checkerOf } from './change-checker';
 import { type ChangeFiles, openProposal } from './open-proposal';
 
@@ -113,7 +114,16 @@ export function* changing(
   const standIns = standInsOf(proposal.result.cluster);
   const risks =
     standIns.length === 0 ? [] : [message(messages.standIns, { names: abbreviatedList(standIns) })];
-  return yield* changingTo(proposal.result, options.language, risks);
+  const { today } = proposal.result;
+  return yield* provingFailure(
+    today,
+    options.language,
+    function* (one) {
+      const wanted = one === today ? proposal : openProposal(files, { ...options, today: undefined });
+      return wanted.ok ? yield* changingTo(wanted.result, options.language, risks) : wanted;
+    },
+    ({ ok }) => !ok,
+  );
 }
 
 /**

@@ -10,12 +10,13 @@ import type { Result } from '../base/result';
 import { describeCluster } from '../model/description/describe';
 import type { CollectResult } from '../model/results/collect-result';
 import type { InputFile } from '../workspace/files';
+import { open } from '../workspace/open';
+import { resolvePath } from '../workspace/paths';
 import type { AnswerOptions } from './answer';
-import { openCluster } from './answer';
 
 export interface CollectOptions extends AnswerOptions {
-  /** The folder to which the shell commands write the dumps. */
-  readonly folder: string;
+  /** The folder to which the shell commands write the dumps. Default: `state` beside the topology, where the commands look. */
+  readonly folder?: string | undefined;
 }
 
 /** The stand-in if no files are given. Its names are empty, for the user to fill in, and it has no failed PD. */
@@ -23,20 +24,27 @@ const anyCluster: CommandTarget = { platform: 'tiup', cluster: '', version: '', 
 
 /** Returns the shell commands that fill a folder for `--state`. Without files, they suit any TiUP cluster. */
 export function collect(files: readonly InputFile[], options: CollectOptions): Result<CollectResult> {
-  if (files.length === 0) return { ok: true, result: resultFor(anyCluster, options) };
-  const opened = openCluster(files, options);
+  if (files.length === 0)
+    return { ok: true, result: resultFor(anyCluster, options.folder ?? 'state', options) };
+  const opened = open(files, options).proposal;
   if (!opened.ok) return opened;
   const { cluster, plan } = opened.result;
   const target = commandTargetOf(describeCluster(cluster, plan), []);
+  const folder = options.folder ?? resolvePath(cluster.base ?? cluster.path, 'state');
   return {
     ok: true,
-    result: { ...resultFor(target, options, cluster.name), cluster: cluster.name, path: cluster.path },
+    result: {
+      ...resultFor(target, folder, options, cluster.name),
+      cluster: cluster.name,
+      path: cluster.path,
+    },
   };
 }
 
 function resultFor(
   target: CommandTarget,
-  { folder, language, clusterVersion, clusterName }: CollectOptions,
+  folder: string,
+  { language, clusterVersion, clusterName }: CollectOptions,
   name?: string,
 ): CollectResult {
   const targetWithOptions = {

@@ -10,9 +10,10 @@ import { filesWithNodesOf } from '../input/cluster/described-in';
 import { tooManyNodes } from '../input/formats/count-limits';
 import { isPrinted } from '../model/difference/tiup-filled';
 import type { InputFile } from '../workspace/files';
+import { open } from '../workspace/open';
 import { type OpenedCluster, type Proposal, proposalBetween } from '../workspace/proposal/proposal';
 import { isSameCluster } from '../workspace/proposal/same-cluster';
-import { type AnswerOptions, openCluster } from './answer';
+import type { AnswerOptions } from './answer';
 
 const messages = {
   syntaxError: tr('{path}, line {line}: {problem} Fix the file to get an answer.'),
@@ -29,7 +30,8 @@ export interface ChangeFiles {
   readonly isFromDumps?: boolean;
 }
 
-export const isDump = ({ state }: InputFile) => state === true;
+/** Returns true for a file that shows what runs. */
+export const isDump = ({ state, foundAs }: InputFile) => state === true || foundAs === 'output';
 
 /** Opens both versions. Fails if they are not two comparable states of one cluster. */
 export function openProposal(files: ChangeFiles, options: AnswerOptions): Result<Proposal> {
@@ -44,7 +46,7 @@ export function openProposal(files: ChangeFiles, options: AnswerOptions): Result
 
 /** Opens today's cluster. A scale-out file beside its topology has not been carried out yet. */
 export function openToday(files: readonly InputFile[], options: AnswerOptions): Result<OpenedCluster> {
-  return withoutSyntaxErrors(openCluster(files, options, 'today'));
+  return withoutSyntaxErrors(open(files, options).today);
 }
 
 /** Opens a cluster that is no proposal for today's. It has its own version and its own dumps. */
@@ -52,7 +54,7 @@ export function openAlone(
   files: readonly InputFile[],
   { clusterVersion: _, ...options }: AnswerOptions,
 ): Result<OpenedCluster> {
-  return withoutSyntaxErrors(openCluster(files, options));
+  return withoutSyntaxErrors(open(files, options).proposal);
 }
 
 /** Opens the wanted cluster without dumps. A scale-out file that has no topology beside it extends today's. */
@@ -64,7 +66,7 @@ function openWanted(
   // `clusterVersion` is today's version, so it must not apply to the wanted side.
   const { clusterVersion: _, ...wantedOptions } = options;
   const own = files.filter((file) => !isDump(file));
-  const alone = openCluster(own, wantedOptions);
+  const alone = open(own, wantedOptions).proposal;
   if (alone.ok) return withoutSyntaxErrors(alone);
   const defaultBase = today.cluster.path;
   const baseFiles = today.workspace.files.flatMap(({ path, parsed: { text } }) =>
@@ -72,7 +74,7 @@ function openWanted(
       ? { path, text, companion: true as const }
       : [],
   );
-  const joined = openCluster([...own, ...baseFiles], { ...wantedOptions, defaultBase });
+  const joined = open([...own, ...baseFiles], { ...wantedOptions, defaultBase }).proposal;
   if (joined.ok) return joined.result.cluster.base === defaultBase ? withoutSyntaxErrors(joined) : alone;
   return joined.problem.template === tooManyNodes ? joined : alone;
 }

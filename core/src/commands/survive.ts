@@ -1,7 +1,5 @@
-import { figureDaysOf } from '../answers/conditions/figure-days';
 import { atMeasuredQps, measuredLoadCheck } from '../answers/conditions/measured-load';
 import { unreadForSafety } from '../answers/conditions/unread';
-import { asStated } from '../answers/size/schedule/expected';
 import { type SafetyRequest, safetyQuestion } from '../answers/survive/question';
 import { withDoubt } from '../answers/survive/safety';
 import { type SurvivalOptions, surviving } from '../answers/survive/survive';
@@ -14,24 +12,25 @@ import { withNodesDown } from '../input/cluster/as-running';
 import type { Cluster } from '../input/cluster/cluster';
 import type { Plan } from '../input/formats/plan/plan';
 import { type Description, describeCluster } from '../model/description/describe';
-import type { AnswerOutcome } from '../model/results/outcome';
+import { type AnswerOutcome, markOf } from '../model/results/outcome';
 import type { SurviveResult } from '../model/results/results';
 import type { Safety } from '../model/results/safety';
-import { isWorse, trouble, withCheck } from '../model/results/verdict';
+import { isWorse, withCheck } from '../model/results/verdict';
 import type { InputFile } from '../workspace/files';
+import { open } from '../workspace/open';
 import type { OpenedCluster } from '../workspace/proposal/proposal';
 import type { UnreadFile } from '../workspace/record/entry';
 import { ignoredValues } from '../workspace/record/plan-values';
 import { recordOf, unreadFiles } from '../workspace/record/record';
 import { unappliedPatches } from '../workspace/unapplied-patches';
-import { type AnswerOptions, answerFrom } from './answer';
+import { type AnswerOptions, answerOn } from './answer';
+import { withProvenFailure } from './by-estimate';
 
 const messages = {
   unread: tr('{path} cannot be fully read'),
   unreadValue: tr('{key} in the plan file cannot be read'),
   ignored: tr('{key} on line {line} of the plan file is ignored'),
-  byEstimate: tr('Measure again. By an estimate for today: {harm}'),
-  measure: tr('Measure again: the load that is expected today does not survive a failure'),
+  faultyFiles: tr('its files have a fault'),
   higherQps: tr('the measured QPS is above workload.qps, and would overload the other nodes'),
   patches: tr('its Kustomize patches are not applied'),
 };
@@ -40,42 +39,46 @@ type Options = SurvivalOptions & SafetyRequest & AnswerOptions;
 
 /** Runs the library's `survive`: which failures one cluster survives. Returns a problem for unusable input. */
 export function survive(files: readonly InputFile[], options: Options): Result<SurviveResult> {
-  return answerFrom(
-    files,
-    options,
-    (cluster, plan, workspace) => {
-      const refusal = unreadFiles(cluster, workspace).find(({ doubt }) => doubt.refuses === 'require');
-      if (refusal !== undefined && options.require !== undefined)
-        return { ok: false, problem: refusal.reason };
-      const answer = withMeasuredQps(
-        surviveOn(cluster, plan, options),
-        describeCluster(cluster, plan),
-        options,
-      );
-      const { safety: judged } = answer.ok ? answer.result : {};
-      const doubt = judged && doubtAbout(judged, { cluster, plan, workspace }, files, options);
-      if (!answer.ok || judged === undefined || doubt === undefined) return answer;
-      const safety = rendered<Safety>(withDoubt(judged, doubt), options.language);
-      return { ok: true, result: withFields(answer.result, { safety }) };
-    },
-    { further: isAboutLinks(options) ? ['waits'] : [] },
+  const opened = open(files, options).proposal;
+  if (!opened.ok) return opened;
+  return withProvenFailure(
+    opened.result,
+    options.language,
+    (one) => surviveOpened(one, files, options),
+    isUnsafe,
   );
+}
+
+function surviveOpened(
+  opened: OpenedCluster,
+  files: readonly InputFile[],
+  options: Options,
+): Result<SurviveResult> {
+  const { cluster, plan, workspace } = opened;
+  const refusal = unreadFiles(cluster, workspace).find(({ doubt }) => doubt.refuses === 'require');
+  const described = describeCluster(cluster, plan);
+  const judged: Result<SurviveResult> =
+    refusal !== undefined && options.require !== undefined
+      ? { ok: false, problem: refusal.reason }
+      : withMeasuredQps(surviveDescribed(described, options), described, options);
+  const answer = answerOn(workspace, cluster, options.language, () => judged, {
+    further: isAboutLinks(options) ? ['waits'] : [],
+  });
+  const { safety: own } = answer.ok ? answer.result : {};
+  if (!answer.ok || own === undefined) return answer;
+  // A script reads `safety`, so it follows a mark that the files have changed.
+  const isDoubted = own.answer === 'safe' && isWorse(markOf(answer.result, 'files') ?? 'ok', 'warning');
+  const doubt =
+    doubtAbout(own, opened, files, options) ?? (isDoubted ? message(messages.faultyFiles) : undefined);
+  if (doubt === undefined) return answer;
+  const safety = rendered<Safety>(withDoubt(own, doubt), options.language);
+  return { ok: true, result: withFields(answer.result, { safety }) };
 }
 
 const isAboutLinks = ({ require: level }: Options) => level?.toLowerCase() === 'link';
 
 function surviveOn(cluster: Cluster, plan: Plan | undefined, options: Options): Result<SurviveResult> {
-  const described = describeCluster(cluster, plan);
-  const answer = surviveDescribed(described, options);
-  const stated = answer.ok && isUnsafe(answer.result) ? asStated(described) : undefined;
-  const proved = stated && surviveDescribed(stated, options);
-  if (!answer.ok || !proved?.ok || isUnsafe(proved.result)) return answer;
-  // An expected amount proves nothing, so the figures give the answer, and the estimate only warns.
-  const warning = message(messages.byEstimate, { harm: answer.result.outcome.headline });
-  const check = { what: 'load', trouble: trouble('warning', warning, message(messages.measure)) } as const;
-  const outcome = rendered<AnswerOutcome>(withCheck(proved.result.outcome, check, true), options.language);
-  const days = figureDaysOf(cluster, stated?.source.plan);
-  return { ok: true, result: withFields(proved.result, { outcome, ...days }) };
+  return surviveDescribed(describeCluster(cluster, plan), options);
 }
 
 /** Adds a warning, and withdraws “safe”, if a loss does harm only at the measured QPS. */

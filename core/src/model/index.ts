@@ -43,6 +43,7 @@ export {
   formatShortOutcome,
   type Headline,
   hasSameCause,
+  markOf,
   type OutcomeStatus,
   statusMarks,
 } from './results/outcome';

@@ -17,6 +17,12 @@ export const acrossFiles: readonly Described[] = [
     title: tr('An address or a directory that another cluster has'),
   },
   { code: 'plan/not-a-plan', severity: 'warning', title: tr('A plan file that cannot be read') },
+  { code: 'regionwise/no-cluster', severity: 'error', title: tr('A topology that describes no cluster') },
+  {
+    code: 'regionwise/unused-file',
+    severity: 'warning',
+    title: tr('A file of the cluster that is not used'),
+  },
   { code: 'regionwise/base-not-found', severity: 'warning', title: tr('A base topology that is not found') },
 ];
 

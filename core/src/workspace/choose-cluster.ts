@@ -53,7 +53,7 @@ export function wholeClusters(workspace: Workspace): readonly Cluster[] {
 export function chooseCluster(
   workspace: Workspace,
   name: string | undefined,
-  state: 'today' | 'proposed' = 'proposed',
+  state: 'today' | 'proposed',
 ): Result<Cluster> {
   const clusters = wholeClusters(workspace);
   const [firstFragment] = requestedClusters(workspace);

@@ -29,6 +29,13 @@ export interface InputFile {
   readonly inSubfolder?: true;
   /** Set for found rules or policies that may belong to another cluster of their folder, which is not among the files. */
   readonly isAmbiguous?: true;
+  /**
+   * Set for a file in a cluster's folder that only the record needs, or that is read like pasted output.
+   * - `output` shows the state of the cluster, as a saved list of stores does.
+   * - `stray` may be the cluster's, but no reader takes it.
+   * - `unsearched` is the first file or folder beyond the limit of a search. Its text is empty.
+   */
+  readonly foundAs?: 'output' | 'stray' | 'unsearched';
   /** Set for the copy of a plan file into which a flag or a proposal has written `workload.qps`. */
   readonly triesQps?: true;
   /** Set if the file is a dump, from the folder that `--state` names or from a folder named `state`. */
@@ -72,6 +79,7 @@ export interface ReadFile {
   readonly inSubfolder?: true | undefined;
   readonly state?: true | undefined;
   readonly isAmbiguous?: true | undefined;
+  readonly foundAs?: InputFile['foundAs'] | undefined;
   readonly triesQps?: true | undefined;
   /** True for a found file whose rules or policies may apply to a cluster whose folder does not contain it. */
   readonly reachesTree?: boolean;

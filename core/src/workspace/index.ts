@@ -18,6 +18,7 @@ export {
   mayBelong,
   mayConcernCluster,
 } from './neighbours';
+export { isAnswerable, open, openIn, runningOf } from './open';
 export { isKustomizeInput } from './overlays';
 export { isSameName, nameOf, relativePath, resolvePath, sameFolder, withSlashes } from './paths';
 export { planPath } from './plans';
@@ -31,12 +32,15 @@ export { nearestSetting, type SettingsByPath, settingsAmong } from './settings';
 export {
   candidatesFor,
   type FileView,
+  mayBeNeighbour,
+  type NeighbourFile,
   namedTopologies,
   neighbourhoodOf,
   referencesIn,
   toReadWith,
   withNeighbours,
 } from './tree/neighbourhood';
+export { isInState, isOutput, roleInState } from './tree/saved-state';
 export { alternativesSuffix, isSearchedFolder, namesAmong } from './tree/subfolders';
 export { unanswerable } from './unanswerable';
 export { templateRefusal } from './unfilled';

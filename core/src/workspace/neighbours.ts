@@ -25,6 +25,7 @@ import { isLayerFile } from './overlays';
 import { nameOf, resolvePath, sameFolder, withSlashes } from './paths';
 import { planPath } from './plans';
 import { areVersions, isPart } from './proposal/whole-or-part';
+import { isInState, roleInState } from './tree/saved-state';
 
 /** A file that belongs to another one by its name. */
 export interface Neighbour {
@@ -34,7 +35,7 @@ export interface Neighbour {
   readonly named: boolean;
 }
 
-/** The dumps that are read beside a topology. The dump of Regions is large, and is read only with `--state`. */
+/** The usual names of the dumps. They are tried even if the folder `state` cannot be listed. */
 const dumpNames = [
   'store',
   'config',
@@ -43,6 +44,7 @@ const dumpNames = [
   'members',
   'health',
   'rules',
+  'region',
   'scheduler-show',
   'paused-schedulers',
   'evict-leader',
@@ -57,10 +59,7 @@ const dumpNames = [
 const stateNames = [...dumpNames, historyPath];
 
 /** The most files of a folder that are searched for neighbours by their content. */
-export const maxRelatedFiles = 100;
-
-/** The maximum length of a related file. A longer file is assumed to be generated, and is not read. */
-const maxCharacters = 1024 * 1024;
+export const maxRelatedFiles = 1000;
 
 const planName = /\.plan\.ya?ml$/i;
 
@@ -74,8 +73,7 @@ export function isScenarioName(path: string): boolean {
 
 /** Returns true if the path is that of saved output of pd-ctl or kubectl in a `state` folder. */
 export function isDumpName(path: string): boolean {
-  const name = /(?:^|\/)(state\/[^/]+)$/.exec(path)?.[1];
-  return name !== undefined && (dumpNames.includes(name) || isKubectlName(nameOf(name)));
+  return isInState(path) && roleInState(nameOf(path)) === 'dump';
 }
 
 /** Returns true if the path is that of the history which `import` keeps in a `state` folder. */
@@ -161,7 +159,7 @@ export function mayBelong(name: string): boolean {
 
 /** Returns true if a file's text may be a plan, a topology, a scale-out file, a manifest, rules, policies or a list of kubectl. */
 export function isWorthReading(name: string, text: string): boolean {
-  return (text.length <= maxCharacters && mayConcernCluster(name, text)) || isFoundList(name, text);
+  return mayConcernCluster(name, text) || isFoundList(name, text);
 }
 
 /** Returns false for a file that has nothing to do with TiDB, without parsing it. */

@@ -27,8 +27,8 @@ import { withKubectlOutput } from './kubectl/apply';
 import { kubectlFilesOf } from './kubectl/choose';
 import { type KubectlOutput, kubectlOutputOf } from './kubectl/output';
 import { kubernetesUpdates } from './kubernetes-updates';
-import { isHistoryName } from './neighbours';
-import { folderOf } from './paths';
+import { isHistoryName, mayBelong } from './neighbours';
+import { folderOf, resolvePath } from './paths';
 import { applyPlacement } from './placement';
 import { applyPlans } from './plans';
 import { withProposals } from './proposal/inherit';
@@ -38,6 +38,7 @@ import { applyState } from './state';
 import { Stopwatch } from './stopwatch';
 import { withSuspectLabels } from './suspect-labels';
 import { withTenants } from './tenants';
+import { isInState, listsStoresOf, stateFolderOf } from './tree/saved-state';
 import { scopesOf } from './tree/scopes';
 
 /** A single file with its syntax tree (`parsed`), and with the clusters, plan or rules that were read from it (`read`). */
@@ -147,6 +148,8 @@ function readInput(file: InputFile, previous?: AnalysedFile): AnalysedFile {
     const unparsed = previous?.parsed.text === file.text ? previous : unparsedFile(file.path, file.text);
     return { ...unparsed, history: file.isKeptHistory ? 'named' : 'found' };
   }
+  if (file.foundAs === 'output' || (file.foundAs !== undefined && !mayBelong(file.path)))
+    return previous?.parsed.text === file.text ? previous : unparsedFile(file.path, file.text);
   if (previous?.kubectl !== undefined && previous.parsed.text === file.text) return previous;
   const kubectl = kubectlOutputOf(file);
   if (kubectl?.isMixed) return { ...analyseFile(file.path, file.text, previous), kubectl };
@@ -176,6 +179,7 @@ export function openWorkspace(
       inSubfolder: file.inSubfolder,
       state: file.state,
       isAmbiguous: file.isAmbiguous,
+      foundAs: file.foundAs,
       reachesTree: file.inFolder === true && !options.keepsFoldersApart,
       pasted: file.pasted,
       triesQps: file.triesQps,
@@ -297,7 +301,7 @@ export function versioned(
  */
 function withShownStates(cluster: Cluster, files: readonly InputFile[]): Cluster {
   // Only a file of pasted output has `nodes`.
-  const pastedOutputs = files.filter(({ nodes }) => nodes !== undefined);
+  const pastedOutputs = files.filter((file) => file.nodes !== undefined && isOutputOf(cluster, file));
   if (pastedOutputs.length === 0) return cluster;
   const isOutsidePd = (state: string | undefined) => state === undefined || state === 'Tombstone';
   const states = new Map(cluster.shown?.states);
@@ -345,4 +349,11 @@ function withShownStates(cluster: Cluster, files: readonly InputFile[]): Cluster
     ...withoutOfflineMarks(cluster, ({ id }) => seenIds.has(id)),
     shown: { unseen, seenRoles: new Set([...seenRoles, ...fullySeenRoles]), states, pdLeader, filteredPath },
   };
+}
+
+/** Named output may be that of any cluster. Found output is that of the clusters in its folder. */
+function isOutputOf(cluster: Cluster, { path, text, foundAs }: InputFile): boolean {
+  if (foundAs === undefined) return true;
+  const isBeside = stateFolderOf(path) === resolvePath(cluster.base ?? cluster.path, 'state');
+  return isBeside && (isInState(path) || listsStoresOf(cluster, text));
 }

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
-import { openCluster } from '#core/commands/answer';
 import { check, type InputFile, survive } from '#core/index';
+import { open } from '#core/workspace/open';
 import { nodeList } from '../examples/node-list';
 import {
   componentsFile,
@@ -109,7 +109,7 @@ describe('the cores that a Pod requests', () => {
   ];
   for (const [name, file, expected] of rows)
     it(`are ${expected} for ${name}`, () => {
-      const opened = openCluster([file], { language: 'en' });
+      const opened = open([file], {}).proposal;
       assert.ok(opened.ok);
       const sets = opened.result.cluster.kubernetes?.podSets ?? [];
       assert.equal(Math.max(...sets.map(({ constraints }) => constraints.cpuCores)), expected);

@@ -1,6 +1,6 @@
 import { lazyFields, withFields } from '#core/base/collections/lazy-fields';
 import { call } from '#core/commands/library/call';
-import { withPasted } from '#core/commands/library/pasted';
+import { answerWith } from '#core/commands/library/open';
 import { published } from '#core/commands/library/published';
 import { size as wholeSize } from '#core/index';
 import { sizeSummary } from '#core/present/summaries/size';
@@ -10,7 +10,7 @@ import { size as lazySize } from './command';
 export const size: typeof wholeSize = (files, options = {}) => {
   if (options.onStep || options.skipsFigures || options.skipsFutures) return wholeSize(files, options);
   const answer = call('size', [files], options, (valid) =>
-    withPasted(files, valid, (prepared) => lazySize(prepared, valid)),
+    answerWith(files, 'capacity', valid, (prepared) => lazySize(prepared, valid)),
   );
   if (!answer.ok) return answer;
   const { result } = answer;

@@ -56,24 +56,24 @@ describe('what a scenario adds or applies is no second cluster', () => {
   ] as const)
     it(`${names}: ${clusters}`, () => {
       const analysis = analysed(names);
-      const chosen = chooseCluster(analysis, undefined);
+      const chosen = chooseCluster(analysis, undefined, 'proposed');
       assert.equal(chosen.ok && chosen.result.path, answered);
       const shown = report(analysis, { title: '', madeBy: { version: '' } }).clusters;
       assert.equal(shown.map(({ path }) => path).join(' '), clusters);
     });
 
   it('applies the dumps to the topology', () => {
-    const chosen = chooseCluster(analysed('now (more) state/config.json'), undefined);
+    const chosen = chooseCluster(analysed('now (more) state/config.json'), undefined, 'proposed');
     assert.equal(chosen.ok && chosen.result.replication.maxReplicas.value, 5);
   });
 
   it('can still be chosen by its path', () => {
-    const chosen = chooseCluster(analysed('now more add'), 'more.yaml');
+    const chosen = chooseCluster(analysed('now more add'), 'more.yaml', 'proposed');
     assert.equal(chosen.ok && chosen.result.path, 'more.yaml');
   });
 
   it('does not count a scale-out file that was read for the plan either', () => {
-    const chosen = chooseCluster(analysed('now.plan (now) (more)'), undefined);
+    const chosen = chooseCluster(analysed('now.plan (now) (more)'), undefined, 'proposed');
     assert.equal(chosen.ok && chosen.result.path, 'now.yaml');
   });
 });

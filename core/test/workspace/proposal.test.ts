@@ -14,7 +14,7 @@ const base = '# regionwise: base=topology.yaml\n';
 
 function opened(files: Readonly<Record<string, string>>, path: string) {
   const workspace = openWorkspace(inputFiles({ 'topology.yaml': topology, ...files }));
-  const chosen = chooseCluster(workspace, path);
+  const chosen = chooseCluster(workspace, path, 'proposed');
   assert.ok(chosen.ok);
   return { cluster: chosen.result, plan: workspace.plans.get(chosen.result) };
 }

@@ -29,7 +29,13 @@ export function readArguments(
     if (flag === undefined) return refuseUnknownFlag(command, token.rawName, flags);
     const refusal = refuseInvalidValue(flag, token.rawName, token.value, token.inlineValue === true);
     if (refusal !== undefined) return refusal;
-    const flagValues = [...(values.get(flag.name) ?? []), token.value ?? (true as const)];
+    const earlier = values.get(flag.name) ?? [];
+    const flagValues = [...earlier, token.value ?? (true as const)];
+    if (!flag.repeatable && !flag.isCommaList && new Set(flagValues).size > 1)
+      return refuse(
+        message(cliMessages.repeatedFlag, { flag: `--${flag.name}`, values: flagValues.join(', ') }),
+      );
+    if (flag.setsKey) values.set('set', [...(values.get('set') ?? []), `${flag.setsKey}=${token.value}`]);
     values.set(flag.name, flag.isCommaList ? [flagValues.join(',')] : flagValues);
   }
   return { operands, flags: toFlagValues(values) };

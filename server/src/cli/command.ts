@@ -4,7 +4,7 @@
  */
 
 import type { BaseLanguage, Message, Template } from '#core/base';
-import type { ExitCode } from './exit';
+import type { OutcomeStatus } from '#core/model';
 import type { Style } from './style';
 import type { Terminal } from './terminal';
 
@@ -15,8 +15,10 @@ export interface Flag {
   readonly short?: string;
   /** A `switch` takes no value. A `number` is an integer of at least 1. */
   readonly type: 'switch' | 'text' | 'number';
-  /** True if every occurrence of the flag counts. Otherwise only the last one does. */
+  /** True if every occurrence of the flag counts. Otherwise a second one with another value is refused. */
   readonly repeatable?: boolean;
+  /** The key of the plan file for which the flag is short. Its value joins those of `--set`. */
+  readonly setsKey?: string;
   /** The allowed values. */
   readonly values?: readonly string[];
   /** Says what is wrong with another value, where it can say more than the list of the values. */
@@ -35,6 +37,8 @@ export interface Flag {
 
 /** One invocation of a command, with its validated arguments. */
 export interface Call {
+  /** The name of the command. */
+  readonly command: string;
   /** The operands. For most commands, they are paths. */
   readonly paths: readonly string[];
   readonly flags: FlagValues;
@@ -46,13 +50,23 @@ export interface Call {
   readonly reportSkippedInput: (message: Message) => void;
 }
 
-/** The values of the flags, by name without the dashes. `text` and `number` return the last value that was given. */
+/** The values of the flags, by name without the dashes. */
 export interface FlagValues {
   readonly has: (name: string) => boolean;
   readonly text: (name: string) => string | undefined;
   readonly number: (name: string) => number | undefined;
   /** Returns all values of a repeatable flag, in the order given. */
   readonly all: (name: string) => readonly string[];
+}
+
+/** What a command has printed. `exitCodeOf` turns it into the exit code. */
+export interface Ending {
+  /** The mark of the verdict. */
+  readonly mark?: OutcomeStatus | undefined;
+  /** True if the command's own rule fails whatever the mark is, as for a missed expectation. */
+  readonly fails?: boolean;
+  /** True if the command has reported an input or an output that it could not use. */
+  readonly isIncomplete?: boolean;
 }
 
 /** The definition of one command, such as `check`. */
@@ -70,8 +84,10 @@ export interface CliCommand {
    * with 1.
    */
   readonly exits: { readonly clean: Template; readonly findings?: Template };
+  /** Returns the best mark that exits with 1 by default. Every command that prints a verdict has it, and takes `--fail-on`. */
+  readonly failsOn?: (flags: FlagValues) => 'failed' | 'unknown' | 'never';
   /** Runs the command. If it returns a refusal, the caller prints that on standard error and exits with code 2. */
-  readonly run: (call: Call) => Promise<ExitCode | UsageRefusal>;
+  readonly run: (call: Call) => Promise<Ending | UsageRefusal>;
 }
 
 /** Some commands under one title of the help. */

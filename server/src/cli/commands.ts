@@ -18,9 +18,9 @@ import { simulate } from './commands/simulate';
 import { size } from './commands/size';
 import { survive } from './commands/survive';
 import { why } from './commands/why';
+import { failOnMarkFlag } from './gate';
 
-/** The commands by what people want to do, each with the question that it answers. */
-export const commandGroups: readonly CommandGroup[] = [
+const groups: readonly CommandGroup[] = [
   {
     title: tr('See how a cluster stands'),
     questions: [
@@ -64,6 +64,18 @@ export const commandGroups: readonly CommandGroup[] = [
     ],
   },
 ];
+
+/** The commands by what people want to do, each with the question that it answers. */
+export const commandGroups: readonly CommandGroup[] = groups.map(({ title, questions }) => ({
+  title,
+  questions: questions.map(([command, question]) => [withGate(command), question]),
+}));
+
+function withGate(command: CliCommand): CliCommand {
+  if (command.failsOn === undefined) return command;
+  const exits = { findings: tr('the answer has the mark of --fail-on, or a worse one'), ...command.exits };
+  return { ...command, flags: [...command.flags, failOnMarkFlag], exits };
+}
 
 /** The commands that the help lists, in its order. */
 export const listedCommands = commandGroups.flatMap(({ questions }) => questions.map(([command]) => command));

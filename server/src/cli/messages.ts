@@ -3,6 +3,7 @@ import { fileMessages } from '../files/input-file';
 
 /** The messages about the arguments and the input of the command line. */
 export const cliMessages = {
+  repeatedFlag: tr('{flag} takes one value, but got several: {values}. Run the command once for each.'),
   unknownFlag: tr('unknown flag {flag}. `regionwise help {command}` lists the flags.'),
   unknownFlagNear: tr('unknown flag {flag}. Did you mean {near}?'),
   unknownCommand: tr(

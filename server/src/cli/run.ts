@@ -11,6 +11,7 @@ import { type ExitCode, exitCode } from './exit';
 import { harmOfOutputs } from './files/protected';
 import { expandWildcards } from './files/spelling';
 import { commonFlags, versionFlag } from './flags';
+import { exitCodeOf } from './gate';
 import { commandHelp, programHelp } from './help';
 import { languageOf } from './language';
 import { cliMessages } from './messages';
@@ -64,13 +65,24 @@ async function runCommand(command: CliCommand, argv: readonly string[], terminal
   const reportSkippedInput = (message: Message) => void skippedInputs.push(message);
   const { operands, flags } = parsed;
   const paths = await expandWildcards(operands, terminal.cwd);
-  const call = { paths, flags, language, style: outputStyle, terminal, reportSkippedInput };
+  const call = {
+    command: command.name,
+    paths,
+    flags,
+    language,
+    style: outputStyle,
+    terminal,
+    reportSkippedInput,
+  };
   const harm = await harmOfOutputs(command.flags, call);
   if (harm !== undefined) return refuse(harm);
   if (command.name !== 'lsp') terminal.ticker?.start(command.name);
   const result = await command.run(call);
   for (const message of skippedInputs) printError(render(message, language), terminal);
-  return skippedInputs.length > 0 && !isRefusal(result) ? exitCode.unusable : result;
+  if (isRefusal(result)) return result;
+  return skippedInputs.length > 0 || result.isIncomplete
+    ? exitCode.unusable
+    : exitCodeOf(command, result, flags);
 }
 
 /** Handles `regionwise` without a command. Prints the version or the help, and exits with 2 if neither was requested. */

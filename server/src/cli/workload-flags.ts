@@ -25,6 +25,16 @@ export const setFlag: Flag = {
   ),
 };
 
+const peakFlag: Flag = {
+  name: 'qps',
+  type: 'text',
+  placeholder: 'N',
+  about: tr('the peak QPS, such as 40k (workload.qps)'),
+};
+
+/** `--qps` for the commands that take no other flag of the workload. */
+export const qpsFlag: Flag = { ...peakFlag, setsKey: 'workload.qps' };
+
 export const workloadFlags: readonly Flag[] = [
   {
     name: 'data',
@@ -44,12 +54,7 @@ export const workloadFlags: readonly Flag[] = [
       }),
     }),
   ),
-  {
-    name: 'qps',
-    type: 'text',
-    placeholder: 'N',
-    about: tr('the peak QPS, such as 40k (workload.qps)'),
-  },
+  peakFlag,
   {
     name: 'growth',
     type: 'text',

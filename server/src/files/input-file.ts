@@ -4,10 +4,12 @@
  */
 
 import { limits, type Message, message, tr } from '#core/base';
+import { kindByName } from '#core/input';
 import {
   type InputFile,
   isDumpName,
   isHistoryName,
+  isInState,
   isKubectlName,
   isPlanName,
   nameOf,
@@ -16,7 +18,7 @@ import type { FileRead, Unreadable } from './read-text';
 
 const mebibyte = 1024 * 1024;
 
-/** The size limit of a dump. Only a dump of Regions may be larger, because `--state` reads that dump in chunks. */
+/** The size limit of a dump. Only a dump of Regions may be larger, which the command line reads in chunks. */
 export const maxDumpBytes = 64 * mebibyte;
 
 export const fileMessages = {
@@ -28,7 +30,7 @@ export const fileMessages = {
 
 /** Returns the size up to which a file beside a topology is read. */
 export function maxBytesOf(path: string): number {
-  return isSavedOutput(path) ? maxDumpBytes : limits.fileLength;
+  return isSavedOutput(path) || isInState(path) || kindByName(path) ? maxDumpBytes : limits.fileLength;
 }
 
 /** Returns true if a path is that of a dump or of a list of kubectl. */
@@ -37,14 +39,15 @@ export function isSavedOutput(path: string): boolean {
 }
 
 /**
- * Converts a related file, such as the plan beside a topology, into an input file. An unreadable plan or dump is kept,
- * along with the error, because ignoring it would give a wrong answer. So is a history, which the chart then names.
- * Any other unreadable file is left out.
+ * Converts a related file, such as the plan beside a topology, into an input file. An unreadable one is kept with its
+ * error, because ignoring it would give a wrong answer. Only a folder or a huge file of an unknown name is left out.
  */
 export function toRelatedFile(path: string, read: FileRead | undefined): InputFile | undefined {
   if (read === undefined) return undefined;
   if ('text' in read) return { path, ...read };
-  if (!isPlanName(path) && !isSavedOutput(path) && !isHistoryName(path)) return undefined;
+  const isOwn =
+    isPlanName(path) || isSavedOutput(path) || isHistoryName(path) || kindByName(path) === 'regions';
+  if (!isOwn && (read.bytes !== undefined || read.unreadable === 'EISDIR')) return undefined;
   return { path, text: '', unreadable: whyUnreadable(path, read, maxBytesOf(path)) };
 }
 

@@ -30,7 +30,7 @@ export type ServerEvent =
   /** The text of a related file of an open document has changed. */
   | { readonly kind: 'companion-changed'; readonly neighbour: NeighbourDocument }
   /** A folder has been listed. `leftOut` is the number of its files that are skipped because it has too many. */
-  | { readonly kind: 'folder-listed'; readonly folder: string; readonly leftOut: number }
+  | { readonly kind: 'folder-listed'; readonly folder: string }
   /**
    * The message queue is empty, so an opened or edited document can be analysed. `again` is set if an earlier
    * delivery of its diagnostics asked to be repeated.
@@ -175,12 +175,9 @@ function relatedFileChanged(session: Session, neighbour: NeighbourDocument): voi
   refreshClient(session);
 }
 
-function folderListed(session: Session, { folder, leftOut }: ServerEvent & { kind: 'folder-listed' }): void {
+function folderListed(session: Session, { folder }: ServerEvent & { kind: 'folder-listed' }): void {
   session.documents.loadAfterListing(folder);
   updateWatchers(session);
-  if (leftOut === 0) return;
-  const text = `${folder} has too many files: ${leftOut} of them are not read beside the others.`;
-  session.connection.console.info(`${text} \`regionwise check FOLDER\` reads all.`);
 }
 
 /** Discards the reading of a document and analyses it again. */

@@ -141,11 +141,8 @@ function newSession(connection: Connection, host: Host, params: InitializeParams
   const relatedFiles = new RelatedFileCache(host, fileReader({ client, connection, host }), (neighbour) =>
     dispatchEvent(session, { kind: 'companion-changed', neighbour }),
   );
-  const folderListings = new FolderListingCache(
-    host,
-    folderLister({ client, connection, host }),
-    (folder, skippedCount) =>
-      dispatchEvent(session, { kind: 'folder-listed', folder, leftOut: skippedCount }),
+  const folderListings = new FolderListingCache(host, folderLister({ client, connection, host }), (folder) =>
+    dispatchEvent(session, { kind: 'folder-listed', folder }),
   );
   const watchFolder = folderWatcher({ client, connection, host });
   const session: Session = {

@@ -3,15 +3,16 @@
  * topology defines the cluster, and the output adds its running state.
  */
 
-import type { Result } from '../../base/result';
+import { groupBy } from '../../base/collections/maps';
 import { dumpPath } from '../../generate/import/from-dumps';
 import { mergedDumps } from '../../generate/import/merged-dumps';
 import { type DumpKind, kindByName } from '../../input/formats/pd/kind';
 import type { Inventory } from '../../input/import/inventory';
 import type { InputFile, Pasted } from '../../workspace/files';
 import { hasPods } from '../../workspace/kubectl/output';
-import { resolvePath } from '../../workspace/paths';
-import { type FileOrigin, withOrigins } from './origins';
+import { folderOf, resolvePath } from '../../workspace/paths';
+import { stateFolderOf } from '../../workspace/tree/saved-state';
+import type { FileOrigin } from './origins';
 
 /** A file of pasted output. Each of its `parts` is an `Inventory`: the nodes, dumps or tables that one command printed. */
 export interface PastedOutput {
@@ -25,23 +26,26 @@ export function pastedOf(parts: readonly Inventory[]): Pasted {
 }
 
 /**
- * Runs `command` on the files, after adding the node states and the dumps that the outputs contain. The dumps become
- * files that exist only in memory.
+ * Returns the files with the node states and the dumps that the outputs contain. The dumps become files that exist only
+ * in memory, and `origins` pairs each with its output.
  */
-export function askBesideTopology<T>(
+export function withOutputs(
   files: readonly InputFile[],
   outputs: readonly PastedOutput[],
-  { isCheck }: { readonly isCheck?: true },
-  command: (files: readonly InputFile[]) => Result<T>,
-): Result<T> {
-  if (outputs.length === 0) return command(files);
-  // The states in a table of stores come from its dump, which a later list can replace.
-  const isDumped = ({ dumps = [] }: Inventory) => !isCheck && dumps.some(({ kind }) => kind === 'stores');
-  // The workspace reads the lists of Pods itself.
+  isCheck: boolean,
+): { readonly files: readonly InputFile[]; readonly origins: readonly FileOrigin[] } {
+  // A Git hook gives `check` every file of a repository, where unrelated JSON could be mistaken for PD's settings. So
+  // there, only output in the folder of a list of stores is a dump.
+  const listFolders = outputs.flatMap(({ file, parts }) =>
+    parts.some(hasStores) ? folderOf(file.path) : [],
+  );
+  const dumped = outputs.filter(({ file }) => !isCheck || listFolders.includes(folderOf(file.path)));
+  // The states in a table of stores come from its dump, which a later list can replace. The workspace reads the lists
+  // of Pods itself.
   const nodesByFile = new Map(
     outputs.map(({ file, parts }) => [
       file,
-      parts.filter((part) => !isDumped(part) && !hasPods(part)).flatMap(({ nodes = [] }) => nodes),
+      parts.filter((part) => !hasStores(part) && !hasPods(part)).flatMap(({ nodes = [] }) => nodes),
     ]),
   );
   const filesWithNodes = files.map((file) => {
@@ -54,29 +58,40 @@ export function askBesideTopology<T>(
     const marked = parts ? { ...file, pasted: { ...pastedOf(parts), hasUnusedLoad } } : file;
     return nodes?.length ? { ...marked, nodes, ...(isFiltered && { isFiltered }) } : marked;
   });
-  // `check` gets no pasted dumps. Git hooks run it on every file of a repository, where unrelated JSON could be
-  // mistaken for PD's settings.
-  const savedDumps = files.filter(({ state }) => state);
-  const pastedDumps = isCheck ? [] : [...dumpsIn(outputs, savedDumps), ...storeListsIn(outputs, savedDumps)];
-  if (pastedDumps.length === 0) return command(filesWithNodes);
-  const answer = command([
-    ...filesWithNodes,
-    ...pastedDumps.map(({ file }) => ({ ...file, pasted: { isDerived: true as const } })),
-  ]);
-  // The answer must name the pasted files instead of the in-memory ones.
-  return withOrigins(answer, pastedDumps);
+  // Found output joins the saved state of its own cluster. Named output joins the first.
+  const [firstFolder] = dumped.flatMap(({ file }) => (file.foundAs ? stateFolderOf(file.path) : []));
+  const byFolder = groupBy(dumped, ({ file }) => (file.foundAs ? stateFolderOf(file.path) : firstFolder));
+  const origins = [...byFolder].flatMap(([folder, own]) => {
+    const saved = files.filter(({ state, path }) => state && (folder ?? folderOf(path)) === folderOf(path));
+    const sibling = folder ?? own[0].file.path;
+    return [...dumpsIn(own, sibling, saved), ...storeListsIn(own, sibling, saved)];
+  });
+  const derived = origins.map(({ file, source: { companion } }) => ({
+    ...file,
+    ...(companion && { companion }),
+    pasted: { isDerived: true as const },
+  }));
+  return { files: [...filesWithNodes, ...derived], origins };
+}
+
+function hasStores({ dumps = [] }: Inventory): boolean {
+  return dumps.some(({ kind }) => kind === 'stores');
 }
 
 /**
  * Returns an in-memory file for each kind of dump in the outputs, with the pasted file that it comes from.
- * `savedDumps` are the dumps that are files already.
+ * `pastedDumpPath` explains `sibling` and `savedDumps`.
  */
-function dumpsIn(outputs: readonly PastedOutput[], savedDumps: readonly InputFile[]): FileOrigin[] {
+function dumpsIn(
+  outputs: readonly PastedOutput[],
+  sibling: string,
+  savedDumps: readonly InputFile[],
+): FileOrigin[] {
   const [first] = outputs;
   if (first === undefined) return [];
   return mergedDumps(outputs.flatMap(dumpsOf).filter(({ kind }) => kind !== 'stores')).flatMap(
     ({ kind, text }) => {
-      const path = pastedDumpPath(kind, first.file.path, savedDumps);
+      const path = pastedDumpPath(kind, sibling, savedDumps);
       const { file: source } =
         outputs.find((output) => dumpsOf(output).some((dump) => dump.kind === kind)) ?? first;
       if (path === undefined || typeof text !== 'string') return [];
@@ -87,8 +102,12 @@ function dumpsIn(outputs: readonly PastedOutput[], savedDumps: readonly InputFil
 }
 
 /** Returns an in-memory file for each list of stores. They are merged later, together with the saved lists. */
-function storeListsIn(outputs: readonly PastedOutput[], savedDumps: readonly InputFile[]): FileOrigin[] {
-  const firstPath = pastedDumpPath('stores', outputs[0]?.file.path ?? '', savedDumps) ?? '';
+function storeListsIn(
+  outputs: readonly PastedOutput[],
+  sibling: string,
+  savedDumps: readonly InputFile[],
+): FileOrigin[] {
+  const firstPath = pastedDumpPath('stores', sibling, savedDumps) ?? '';
   return outputs
     .flatMap((output) =>
       dumpsOf(output).flatMap(({ kind, text, isDerived = false }) =>

@@ -1,6 +1,6 @@
 import { isSettings } from '../../input/formats/settings/read';
 import type { InputFile } from '../../workspace/files';
-import { isDumpName } from '../../workspace/neighbours';
+import { isDumpName, isPlanName } from '../../workspace/neighbours';
 import { resolvePath } from '../../workspace/paths';
 
 /**
@@ -17,17 +17,26 @@ export function linkFiles(files: readonly InputFile[]): readonly InputFile[] {
     .filter(({ path }) => isSettings(path))
     .map(({ path }) => ({ by: path, prefix: resolvePath('', path).replace(/[^/]*$/, '') }))
     .sort((a, b) => b.prefix.length - a.prefix.length);
-  return files.map((file) => {
+  const hasTopology = files.some(
+    ({ path }) => /\.ya?ml$/i.test(path) && !isPlanName(path) && !isSettings(path) && !isDumpName(path),
+  );
+  return files.map((file): InputFile => {
     const path = resolvePath('', file.path);
     const governed = settingsFiles
       .filter(({ prefix }) => path.startsWith(prefix))
       .map(({ by, prefix }) => ({ by, within: path.slice(prefix.length) }))
       // If `within` is absolute or starts with `../`, the input file is outside the settings file's folder.
       .filter(({ within }) => !/^(?:\.\.)?\//.test(within));
+    // Without a topology, the folder `state` describes the cluster by itself.
     const isDump = file.state === undefined && isDumpName(path);
     // Remove a byte order mark. The caller's text may have one, because Node.js keeps it when it reads a file as
     // text.
     const text = file.text.replace(/^\ufeff/, '');
-    return { ...file, text, governed, ...(isDump ? ({ state: true, companion: true } as const) : {}) };
+    return {
+      ...file,
+      text,
+      governed,
+      ...(isDump && { state: true, ...(hasTopology && { companion: true }) }),
+    };
   });
 }

@@ -5,7 +5,7 @@ import type { OverviewResult } from '../../model/results/overview/overview-resul
 import type { InputFile } from '../../workspace/files';
 import { type Overview, overviewing } from '../overview/overview';
 import { call } from './call';
-import { withPasted } from './pasted';
+import { answerWith } from './open';
 import type { Outcome, OverviewOptions } from './types';
 
 /** Checks the arguments, and returns the overview. With `showsOnly`, a single cluster comes with its answers. */
@@ -14,10 +14,11 @@ export function overviewFor(
   options: OverviewOptions,
   forScreen: { readonly showsOnly?: boolean; readonly workingFolder?: string } = {},
 ): Outcome<Overview> {
-  const answer = call('overview', [files], options, ({ onStep, ...validOptions }) =>
-    withPasted<Overview & Pick<OverviewResult, 'warnings'>>(
+  const answer = call('overview', [files], options, ({ onStep, set, ...validOptions }) =>
+    answerWith<Overview & Pick<OverviewResult, 'warnings'>>(
       files,
-      { ...validOptions, isAboutFailures: true },
+      'failures',
+      { ...validOptions, set },
       (preparedFiles) => toEnd(overviewing(preparedFiles, { ...validOptions, ...forScreen }), onStep),
     ),
   );

@@ -8,7 +8,6 @@ import { type Language, message, render, tr } from '../../base/messages/message'
 import { asClause } from '../../base/messages/punctuation';
 import { unpublished } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
-import type { OnStep } from '../../base/steps';
 import { parseFile } from '../../base/text/parse';
 import { absolute } from '../../base/text/tree/place';
 import { asMap } from '../../base/text/tree/walk';
@@ -27,8 +26,8 @@ import { kubectlOutputOf } from '../../workspace/kubectl/output';
 import { resolvePath } from '../../workspace/paths';
 import { planPath } from '../../workspace/plans';
 import { withSaveAdvice } from '../../workspace/record/kubectl-lists';
-import { askBesideTopology, pastedDumpPath, pastedOf } from './beside-topology';
-import { linkFiles } from './link-files';
+import { pastedDumpPath, pastedOf, withOutputs } from './beside-topology';
+import { asGiven, type CommandInput, type InputTopic, withMoreWarnings } from './command-input';
 import { type FileOrigin, withOrigins } from './origins';
 import { columnGaps, gapsBesideTopology } from './paste-gaps';
 import { createsTable, isOnlySql, isReadAsSql, kindOf, variablesIn } from './pasted-sql';
@@ -43,18 +42,6 @@ const messages = {
     '`{key}` is taken from {path} alone.<cli> To combine it with the saved output, run `regionwise import` and edit the plan file that it writes.</cli>',
   ),
 };
-
-interface Options {
-  readonly language: Language;
-  /** True for `check`, which needs no nodes and reports unrecognised files itself. */
-  readonly isCheck?: true;
-  /** True if the question is about failures, so that facts for sizing hardly bear on it. */
-  readonly isAboutFailures?: true;
-  /** True for `why`, which can answer from dumps alone, and asks for what it lacks in its own next steps. */
-  readonly isWhy?: true;
-  /** True if saved output of `pd-ctl` may stand in for a topology, as it always may for `why`. */
-  readonly readsDumpsAlone?: true;
-}
 
 interface Answered {
   readonly warnings?: readonly string[];
@@ -108,38 +95,39 @@ function missingWarnings(missing: ImportResult['missing'], language: Language): 
 }
 
 /**
- * Runs `command`. If the files have pasted output but no cluster, the output is imported first, and `command` runs on
- * the imported files. In that case, the result warns of missing facts and is passed through `finishImported`. Truncated
- * output makes the call fail.
+ * Imports pasted output, if the files have no cluster. The answer then warns of missing facts. Beside a cluster, the
+ * output only adds its running state. Truncated output is refused.
  */
-export function withPasted<T extends object>(
-  inputFiles: readonly InputFile[],
-  options: Options,
-  command: (files: readonly InputFile[]) => Result<T>,
-  finishImported?: (result: T, sources: readonly InputFile[]) => T,
-): Result<T> {
-  const files = linkFiles(inputFiles);
-  const namedFiles = files.filter((_, index) => isNamedByUser(inputFiles[index]));
-  const runBesideTopology = () => besideTopology(files, namedFiles, options, command);
-  // If a file already describes a cluster, the pasted output only adds its running state. The cheap tests come first.
+export function withPasted(
+  files: readonly InputFile[],
+  topic: InputTopic,
+  language: Language,
+): Result<CommandInput> {
+  const [isCheck, isWhy] = [topic === 'findings', topic === 'stores'];
+  const namedFiles = files.filter(isNamedByUser);
+  const runBesideTopology = () => besideTopology(files, topic, language);
+  // The cheap tests come first.
   if (files.some(isPlainTopology)) return runBesideTopology();
   const hasPaste = namedFiles.some(({ text }) => looksPasted(text));
-  const nodeDumps = options.isWhy || options.readsDumpsAlone ? dumpsWithNodes(files) : [];
-  if (!hasPaste && nodeDumps.length === 0) return command(files);
+  const nodeDumps = dumpsWithNodes(files);
+  if (!hasPaste && nodeDumps.length === 0) return runBesideTopology();
   // `state` flags a dump.
   if (files.some((file) => !file.state && holdsClusters(kindOf(file)))) return runBesideTopology();
   const candidates = [
     ...namedFiles.flatMap((file) => pastedIn(file) ?? otherSqlIn(file) ?? []),
     ...nodeDumps.map((file) => pastedIn(file) ?? { file, parts: [] }),
   ];
-  const pasted = options.isCheck ? worthChecking(candidates) : candidates;
+  const pasted = isCheck ? worthChecking(candidates) : candidates;
   const [first] = pasted;
   const sources = pasted.map(({ file }) => file);
-  if (first === undefined || pasted.every(({ file, parts }) => isOnlySql(file, parts))) return command(files);
+  if (first === undefined || pasted.every(({ file, parts }) => isOnlySql(file, parts))) return asGiven(files);
 
-  const { language, isCheck } = options;
   // The import gets no date, so that it adds no `asOf` to the user's plan.
-  const imported = importFiles(sources, { language, allowsSomeStores: options.isWhy, keepsVariables: true });
+  const imported = importFiles(sources, {
+    language,
+    allowsSomeStores: isWhy || undefined,
+    keepsVariables: true,
+  });
   if (!imported.ok) return imported;
   const hasTopology = imported.result.files.some(({ path }) => path === 'topology.yaml');
   if (!hasTopology && !isCheck)
@@ -161,7 +149,7 @@ export function withPasted<T extends object>(
   const unchangedFiles = files.filter(
     (file) =>
       file !== plan &&
-      !(file.state && file.companion && inputFiles[files.indexOf(file)]?.companion) &&
+      !(file.state && file.companion) &&
       (!sources.includes(file) ||
         (usesOriginalSql && kindOf(file) === 'sql') ||
         (isCheck && isReadAsSql(file))),
@@ -187,19 +175,20 @@ export function withPasted<T extends object>(
   const derivedFiles = origins.map(({ file, source }) =>
     file.path === source.path ? file : { ...file, pasted: { isDerived: true as const } },
   );
-  const answer = command([...derivedFiles, ...readFiles, ...unchangedFiles]);
-  if (!answer.ok) return { ok: false, problem: withOrigins(answer.problem, origins) };
-  const result: T & Answered = withOrigins(answer.result, origins);
   const { result: found } = imported.result;
-  const sizingFacts = options.isAboutFailures ? found.missing.filter(isForSizing) : [];
+  const sizingFacts = topic === 'failures' ? found.missing.filter(isForSizing) : [];
   const missing = found.missing.filter((fact) => !sizingFacts.includes(fact));
   const warnings = [
-    ...(result.warnings ?? []),
-    ...[...notes, ...(options.isWhy ? columnGaps(pasted) : [])].map((note) => render(note, language)),
-    ...(options.isWhy ? found.warnings : importWarnings({ ...found, missing }, language)),
+    ...[...notes, ...(isWhy ? columnGaps(pasted) : [])].map((note) => render(note, language)),
+    ...(isWhy ? found.warnings : importWarnings({ ...found, missing }, language)),
   ];
-  const resultWithWarnings = withWarnings(result, warnings, missingWarnings(sizingFacts, language));
-  return { ok: true, result: finishImported?.(resultWithWarnings, sources) ?? resultWithWarnings };
+  const finish = <T extends object>(answer: Result<T>): Result<T> => {
+    if (!answer.ok) return { ok: false, problem: withOrigins(answer.problem, origins) };
+    const result: T & Answered = withOrigins(answer.result, origins);
+    const all = [...(result.warnings ?? []), ...warnings];
+    return { ok: true, result: withWarnings(result, all, missingWarnings(sizingFacts, language)) };
+  };
+  return { ok: true, result: { files: [...derivedFiles, ...readFiles, ...unchangedFiles], sources, finish } };
 }
 
 /** Returns the result with its warnings. The `lacked` facts become remarks, which wait for `--all`. */
@@ -219,34 +208,40 @@ function withWarnings<T extends Answered>(
   });
 }
 
-/** Runs `command` on a topology with the pasted output among `namedFiles`. */
-function besideTopology<T extends object>(
+/** Returns the files of a cluster with the running state that its pasted and saved outputs show. */
+function besideTopology(
   files: readonly InputFile[],
-  namedFiles: readonly InputFile[],
-  options: Options,
-  command: (files: readonly InputFile[]) => Result<T>,
-): Result<T> {
+  topic: InputTopic,
+  language: Language,
+): Result<CommandInput> {
+  const isCheck = topic === 'findings';
   // Output may have been saved under the name of a YAML file. But a Git hook gives `check` YAML that only quotes some.
   const isCandidate = ({ path, text }: InputFile) =>
-    /\.ya?ml$/i.test(path)
-      ? !options.isCheck && !/^[\w"]+:/m.test(text)
-      : !/\.sql$|(?:^|\/)readme[^/]*$/i.test(path);
-  const outputs = namedFiles.filter(isCandidate).flatMap((file) => pastedIn(file) ?? []);
+    /\.ya?ml$/i.test(path) ? !isCheck && !/^[\w"]+:/m.test(text) : !/\.sql$|(?:^|\/)readme[^/]*$/i.test(path);
+  const outputs = files
+    .filter((file) => file.foundAs === 'output' || (isNamedByUser(file) && isCandidate(file)))
+    .flatMap((file) => pastedIn(file) ?? []);
+  if (outputs.length === 0) return asGiven(files);
   // The import says where a truncated output breaks off. The record of the files says it for that of kubectl.
-  const truncated = options.isCheck
+  const truncated = isCheck
     ? undefined
     : outputs.find(({ file, parts }) => parts.length === 0 && kubectlOutputOf(file) === undefined);
-  const refusal = truncated && importFiles([truncated.file], options);
+  const refusal = truncated && importFiles([truncated.file], { language });
   if (truncated && refusal?.ok === false)
     return { ok: false, problem: withSaveAdvice(refusal.problem, truncated.file.path, truncated.file.text) };
-  const answer = askBesideTopology(files, outputs, options, command);
-  const gaps = (options.isWhy ? gapsBesideTopology(outputs) : []).map((gap) => render(gap, options.language));
-  if (!answer.ok || gaps.length === 0) return answer;
-  const result: T & Answered = answer.result;
-  return {
-    ok: true,
-    result: withFields(result, { warnings: [...(result.warnings ?? []), ...new Set(gaps)] }),
-  };
+  const { files: prepared, origins } = withOutputs(files, outputs, isCheck);
+  const gaps = (topic === 'stores' ? gapsBesideTopology(outputs) : []).map((gap) => render(gap, language));
+  // The answer must name the pasted files instead of the in-memory ones.
+  const finish = <T extends object>(answer: Result<T>) =>
+    withMoreWarnings(origins.length === 0 ? answer : withOrigins(answer, origins), gaps);
+  const sources = origins.flatMap(({ source }) => (source.companion ? [] : source));
+  return { ok: true, result: { files: prepared, finish, ...(sources.length > 0 && { sources }) } };
+}
+
+/** Returns the files with the running state that the outputs in a cluster's folder show. An editor names no output. */
+export function withFoundOutputs(files: readonly InputFile[]): readonly InputFile[] {
+  const outputs = files.flatMap((file) => (file.foundAs === 'output' && pastedIn(file)) || []);
+  return outputs.length === 0 ? files : withOutputs(files, outputs, false).files;
 }
 
 /** Returns the requested dumps from which a topology can be imported, with that of the stores first. */
@@ -285,8 +280,8 @@ function hasSchema({ tables, script }: Inventory): boolean {
 }
 
 /** Returns true if the user named the file explicitly, and false if it was found next to another or in a folder. */
-function isNamedByUser(file: InputFile | undefined): boolean {
-  return file !== undefined && !file.companion && !file.state && !file.inFolder;
+function isNamedByUser(file: InputFile): boolean {
+  return !file.companion && !file.state && !file.inFolder;
 }
 
 function pathsOf(files: readonly InputFile[]): string {
@@ -366,20 +361,4 @@ function joinPlans(userPlan: string, imported: string): { text: string; leftOut:
     sectionsOf(text).length === userKeys.size + added.length && parse(text).problems.length === 0;
   const leftOut = sections.filter((pair) => !isAppended || !added.includes(pair)).map(({ key }) => key.text);
   return { text: isAppended ? text : userPlan, leftOut };
-}
-
-/**
- * Runs `withPasted` for a command that passes an early result to `onStep`. That preview gets the same paths and
- * warnings as the final result.
- */
-export function withPastedSteps<T extends object>(
-  inputFiles: readonly InputFile[],
-  options: Options & { readonly onStep?: OnStep<T> },
-  command: (files: readonly InputFile[], onStep: OnStep<T>) => Result<T>,
-): Result<T> {
-  const onStep: OnStep<T> = (fractionDone, result) => {
-    const preview = result && withPasted(inputFiles, options, () => ({ ok: true, result }));
-    options.onStep?.(fractionDone, preview?.ok ? preview.result : undefined);
-  };
-  return withPasted(inputFiles, options, (files) => command(files, onStep));
 }

@@ -1,13 +1,11 @@
 /** Applies `--set` for the commands that answer from files. It changes copies of the plan files, in memory. */
 
-import { withFields } from '../../base/collections/lazy-fields';
 import { type Message, render, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { flagEntries } from '../../generate/plan/flags';
 import { withFlags } from '../../generate/what-if/flags';
 import { planChanges } from '../../generate/what-if/rewrite';
 import type { Cluster } from '../../input/cluster/cluster';
-import type { Warned } from '../../model/results/results';
 import { chooseCluster } from '../../workspace/choose-cluster';
 import type { InputFile } from '../../workspace/files';
 import { planPath } from '../../workspace/plans';
@@ -17,29 +15,30 @@ import { unanswerable } from '../../workspace/unanswerable';
 import { openWorkspace, type Workspace } from '../../workspace/workspace';
 import type { AnswerOptions } from '../answer';
 import { openProposal } from '../open-proposal';
+import { asGiven, type CommandInput, type InputTopic, withMoreWarnings } from './command-input';
 import type { SetOptions } from './types';
 
 const noPlan = tr('--set needs a topology or a plan file, and none was given.');
 
 interface Options extends Omit<AnswerOptions, 'onStep'>, SetOptions {
-  /** True for `check`, which reports the mistakes of a plan file instead of refusing it. */
-  readonly isCheck?: true;
   /** Today's files, for the new version of a cluster. Without a plan file it uses today's, so it must not get one. */
   readonly todaysFiles?: readonly InputFile[];
 }
 
-/** Runs `command` on the files with the keys of `set` in each plan file. Side effects become warnings of the result. */
-export function withSetKeys<T extends object>(
+/** Returns the files with the keys of `set` in each plan file. Side effects become warnings of the answer. */
+export function withSetKeys(
   files: readonly InputFile[],
+  topic: InputTopic,
   options: Options,
-  command: (files: readonly InputFile[]) => Result<T>,
-): Result<T> {
+): Result<CommandInput> {
   const { set = [], language, todaysFiles } = options;
-  if (set.length === 0) return command(files);
+  if (set.length === 0) return asGiven(files);
+  // `check` reports the mistakes of a plan file instead of refusing it.
+  const isCheck = topic === 'findings';
   const entries = flagEntries({ set });
   if (!entries.ok) return entries;
   const workspace = openWorkspace(files, options);
-  const chosen = chooseCluster(workspace, options.cluster);
+  const chosen = chooseCluster(workspace, options.cluster, 'proposed');
   const plans = plansOf(workspace, options);
   const edited = new Map(files.map((file) => [file.path, file]));
   const notes: Message[] = [];
@@ -55,7 +54,7 @@ export function withSetKeys<T extends object>(
       cluster && !cluster.fragment && unanswerable(cluster, workspace) === undefined
         ? withFlags(proposalOf(workspace, cluster), { set }, { keepsDumps: true, measured })
         : undefined;
-    if (flagged?.ok === false && isAsked && !options.isCheck) return flagged;
+    if (flagged?.ok === false && isAsked && !isCheck) return flagged;
     // Without a cluster that can be modelled, no measurement can be scaled, so the keys are only written.
     const changes = flagged?.ok
       ? { ...flagged, result: flagged.result.changes }
@@ -71,12 +70,11 @@ export function withSetKeys<T extends object>(
       text: changes.result.findLast((one) => one.path === path)?.after ?? file.text,
     });
   }
-  const answer = command([...edited.values()]);
-  if (answer.ok && plans.size === 0 && !todaysFiles && !options.isCheck) return refused(noPlan);
-  if (!answer.ok || notes.length === 0) return answer;
-  const result: T & Pick<Warned, 'warnings'> = answer.result;
-  const warnings = new Set([...(result.warnings ?? []), ...notes.map((note) => render(note, language))]);
-  return { ok: true, result: withFields(result, { warnings: [...warnings] }) };
+  const lacksPlan = plans.size === 0 && !todaysFiles && !isCheck;
+  const warnings = notes.map((note) => render(note, language));
+  const finish = <T extends object>(answer: Result<T>): Result<T> =>
+    answer.ok && lacksPlan ? refused(noPlan) : withMoreWarnings(answer, warnings);
+  return { ok: true, result: { files: [...edited.values()], finish } };
 }
 
 /** Returns the paths of the plan files to edit or create, each with its cluster if it has one. */

@@ -5,7 +5,7 @@ import { mainFiguresOf, type SizeResult } from '../../model/results/size-result'
 import type { InputFile } from '../../workspace/files';
 import { size } from '../size';
 import { call } from './call';
-import { withPastedSteps } from './pasted';
+import { answerWith, finishingPreviews } from './open';
 import type { Outcome, SizeOptions } from './types';
 
 /** Checks the arguments, and returns an answer whose costly fields are computed when they are read. `finish` gets each result. */
@@ -15,11 +15,12 @@ export function sizeLazily(
   finish = (result: SizeResult) => result,
 ): Outcome<SizeResult> {
   return call('size', [files], options, (validOptions) =>
-    withPastedSteps(files, validOptions, (preparedFiles, onStep) => {
-      const answer = size(preparedFiles, {
+    answerWith(files, 'capacity', validOptions, (opened, input) => {
+      const onStep = validOptions.onStep && finishingPreviews(input, validOptions.onStep);
+      const answer = size(opened, {
         ...validOptions,
         // The early answer is a second assembly, so only a caller that listens gets one.
-        ...(validOptions.onStep && { onStep: (done, preview) => onStep(done, preview && finish(preview)) }),
+        ...(onStep && { onStep: (done, preview) => onStep(done, preview && finish(preview)) }),
       });
       return answer.ok ? { ok: true, result: finish(answer.result) } : answer;
     }),

@@ -8,7 +8,10 @@ import type { Result } from '../../base/result';
 import { describeCluster } from '../../model/description/describe';
 import type { NetworkResult } from '../../model/results/network/network-result';
 import type { InputFile } from '../../workspace/files';
-import { type AnswerOptions, answerFrom } from '../answer';
+import { open } from '../../workspace/open';
+import type { OpenedCluster } from '../../workspace/proposal/proposal';
+import { type AnswerOptions, answerOn } from '../answer';
+import { withProvenFailure } from '../by-estimate';
 import type { NetworkOptions } from '../library/types';
 import { leaderAdviceOf } from './leader-advice';
 import { leaderTableOf } from './leader-table';
@@ -18,25 +21,34 @@ export function network(
   files: readonly InputFile[],
   options: AnswerOptions & Pick<NetworkOptions, 'down'>,
 ): Result<NetworkResult> {
-  return answerFrom(files, options, (cluster, plan, workspace) => {
-    const described = describeCluster(cluster, plan);
-    const down = downDomains(described, options.down ?? []);
-    if (!down.ok) return down;
-    const { notes, assumptions, ...answer } = networkAnswer(described, down.result);
-    const opened = { workspace, cluster, plan };
-    const table = answer.application
-      ? leaderTableOf(opened, networkWithout(described, down.result))
-      : undefined;
-    // Nobody should rewrite placement rules in the middle of an outage.
-    const isWhole = down.result.length === 0 && answer.now === undefined;
-    const leaders = (table?.sites ?? []).map(({ site, readMs, writeMs, afterLoss }) => ({
-      site: site.name,
-      readMs,
-      writeMs,
-      afterLoss: down.result.length === 0 ? lossResult(afterLoss()) : null,
-    }));
-    const advice = isWhole && table && leaderAdviceOf(opened, table);
-    const result = { ...answer, leaders, ...(advice && { advice }), notes, assumptions };
-    return { ok: true, result: rendered<NetworkResult>(result, options.language) };
-  });
+  const opened = open(files, options).proposal;
+  if (!opened.ok) return opened;
+  return withProvenFailure(opened.result, options.language, (one) =>
+    answerOn(one.workspace, one.cluster, options.language, () => networkOf(one, options)),
+  );
+}
+
+function networkOf(
+  opened: OpenedCluster,
+  options: AnswerOptions & Pick<NetworkOptions, 'down'>,
+): Result<NetworkResult> {
+  const { cluster, plan } = opened;
+  const described = describeCluster(cluster, plan);
+  const down = downDomains(described, options.down ?? []);
+  if (!down.ok) return down;
+  const { notes, assumptions, ...answer } = networkAnswer(described, down.result);
+  const table = answer.application
+    ? leaderTableOf(opened, networkWithout(described, down.result))
+    : undefined;
+  // Nobody should rewrite placement rules in the middle of an outage.
+  const isWhole = down.result.length === 0 && answer.now === undefined;
+  const leaders = (table?.sites ?? []).map(({ site, readMs, writeMs, afterLoss }) => ({
+    site: site.name,
+    readMs,
+    writeMs,
+    afterLoss: down.result.length === 0 ? lossResult(afterLoss()) : null,
+  }));
+  const advice = isWhole && table && leaderAdviceOf(opened, table);
+  const result = { ...answer, leaders, ...(advice && { advice }), notes, assumptions };
+  return { ok: true, result: rendered<NetworkResult>(result, options.language) };
 }

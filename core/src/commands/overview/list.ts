@@ -132,6 +132,7 @@ function isMeantAsTopology(path: string, { lines }: Analysis): boolean {
 /** The other commands know why a named file or a part of a cluster is not enough. */
 function whyNone(analysis: Analysis): Message {
   const isNamed = analysis.files.some(({ inFolder, companion }) => !inFolder && !companion);
-  const chosen = isNamed || analysis.clusters.length > 0 ? chooseCluster(analysis, undefined) : undefined;
+  const chosen =
+    isNamed || analysis.clusters.length > 0 ? chooseCluster(analysis, undefined, 'proposed') : undefined;
   return chosen?.ok === false ? chosen.problem : message(messages.none);
 }

@@ -68,7 +68,7 @@ export function* acceptOrRefuse(
     withoutSamples: wish.isTrial === true && horizon < horizonOf(wish.plan),
   });
   yield;
-  const chosen = chooseCluster(analysis, undefined);
+  const chosen = chooseCluster(analysis, undefined, 'proposed');
   if (!chosen.ok) return { cause: 'other', reason: chosen.problem };
   const described = describeCluster(
     chosen.result,

@@ -85,7 +85,7 @@ const messages = {
 /** Opens today's cluster as a proposal. Refuses files that have errors, or that do not describe exactly one cluster. */
 export function readToday(files: readonly InputFile[], day: string | undefined): Result<Proposal> {
   const workspace = openWorkspace(files, { today: day });
-  const chosen = chooseCluster(workspace, undefined);
+  const chosen = chooseCluster(workspace, undefined, 'proposed');
   if (!chosen.ok) return chosen;
   const today = proposalOf(workspace, chosen.result);
   return findingsOf(today).some(({ severity }) => severity === 'error')
@@ -103,7 +103,7 @@ function inNewFolder(today: Proposal, lines: readonly string[]): Proposal | unde
   const path = planPath(copies[0]?.path ?? '');
   const files = changedFiles(copies, [changeBetween(path, '', `${lines.join('\n')}\n`)]);
   const workspace = openWorkspace(files, { today: today.workspace.agedTo });
-  const chosen = chooseCluster(workspace, undefined);
+  const chosen = chooseCluster(workspace, undefined, 'proposed');
   return chosen.ok ? { ...proposalOf(workspace, chosen.result), files, newAddresses: 'examples' } : undefined;
 }
 

@@ -25,6 +25,10 @@ export interface Doubt {
   readonly refuses?: 'all' | 'require';
   /** Set if `check` reports it. A Git hook names files of every kind, and most of them must not fail it. */
   readonly finding?: Pick<Finding, 'code' | 'severity'>;
+  /** What to do. If it is set, the answer shows the entry's reason and this advice itself. */
+  readonly advice?: Message;
+  /** True if it bears only on planned stops. */
+  readonly isAboutStops?: true;
   /** True if a failure is in doubt too, because the answer had to choose one of two sets of rules. */
   readonly mayHideSurvival?: true;
   /** The files that contradict each other. A loss is safe if it is safe without any one of them. */

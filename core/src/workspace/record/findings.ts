@@ -1,18 +1,31 @@
 /** Turns the doubts of the record into findings, for `check` and the editor. */
 
-import type { Finding } from '../../base/findings/finding';
+import { isEmptyYaml } from '../../base/findings/broken-text';
+import { type Finding, newFinding } from '../../base/findings/finding';
 import { type Message, message, tr } from '../../base/messages/message';
+import { paragraph } from '../../base/messages/punctuation';
+import type { ParsedFile, Place } from '../../base/text/tree/node';
 import { isSql } from '../../base/text/yaml/directives';
 import type { Cluster } from '../../input/cluster/cluster';
 import { isIn } from '../../input/cluster/described-in';
 import { isPlanName } from '../neighbours';
 import { nameOf } from '../paths';
+import { planPath } from '../plans';
 import type { Workspace } from '../workspace';
 import { recordOf, unreadFiles } from './record';
 
 const misnamed = tr(
   'This file is named like the plan file of {topology}, but has none of the keys of a plan file, so it is not used. A plan file begins with `workload:`, `hardware:` or `objectives:`.',
 );
+
+const lost = {
+  empty: tr(
+    '{name} is empty, so no cluster can be deployed from it. The command that wrote it may have failed. Restore the file.',
+  ),
+  other: tr(
+    '{name} should describe a cluster, but is neither a TiUP topology nor a manifest of TiDB Operator. Restore the file.',
+  ),
+};
 
 /** Returns what the lists of kubectl leave open, as far as no finding says it. */
 export function listWarnings(cluster: Cluster, workspace: Workspace): Message[] {
@@ -24,7 +37,7 @@ export function listWarnings(cluster: Cluster, workspace: Workspace): Message[] 
 
 /** Returns the findings for unread files. */
 export function unreadFindings(workspace: Workspace): Finding[] {
-  return workspace.clusters.flatMap((cluster) =>
+  const ofClusters = workspace.clusters.flatMap((cluster) =>
     unreadFiles(cluster, workspace).flatMap(({ path, reason, doubt }) => {
       const file = workspace.files.find((one) => one.path === path);
       if (file === undefined || doubt.finding === undefined) return [];
@@ -32,16 +45,42 @@ export function unreadFindings(workspace: Workspace): Finding[] {
       const finding = { ...doubt.finding, related: [], fixes: [] };
       // A file cannot show a finding if the user did not request it (`companion`), or if it was not loaded or not
       // recognised. Report it at the first section of its topology instead.
+      const at = cluster.sections.find(({ key }) => isIn(key, cluster.path))?.key ?? cluster.place;
+      if (doubt.advice) return { ...finding, message: paragraph([reason, doubt.advice]), at };
       if (companion || unreadable || kubectl || (read.kind === 'none' && !isPlanName(path))) {
-        const at = cluster.sections.find(({ key }) => isIn(key, cluster.path))?.key ?? cluster.place;
         return { ...finding, message: reason, at };
       }
       // Errors in dumps and in YAML syntax are already reported. The remaining case is a file with a plan's name but
       // other content. Report it on its first line.
-      const { text, problems } = parsed;
+      const { problems } = parsed;
       if (!isPlanName(path) || (read.kind !== 'none' && problems.length > 0)) return [];
-      const at = { block: { path, text, start: 0 }, from: 0, to: Math.max(1, text.search(/[\r\n]|$/)) };
-      return { ...finding, message: message(misnamed, { topology: nameOf(cluster.path) }), at };
+      return {
+        ...finding,
+        message: message(misnamed, { topology: nameOf(cluster.path) }),
+        at: firstLineOf(parsed),
+      };
     }),
   );
+  return [...ofClusters, ...lostTopologies(workspace)];
+}
+
+/** Reports each file that should have a cluster and has none, such as the empty file that a failed export leaves. */
+function lostTopologies({ files }: Workspace): Finding[] {
+  return files.flatMap(({ path, parsed, read, unreadable }) => {
+    if (read.kind !== 'none' || unreadable || !/\.ya?ml$/i.test(path) || isPlanName(path)) return [];
+    const hasPlan = files.some((file) => file.path === planPath(path) && file.read.kind === 'plan');
+    // Other tools have a `topology.yaml` too, which is valid YAML with keys.
+    const isDamaged =
+      parsed.problems.length > 0 || !parsed.documents.some(({ root }) => root?.kind === 'map');
+    if (!hasPlan && !(isDamaged && /^topology\.ya?ml$/i.test(nameOf(path)))) return [];
+    const template = isEmptyYaml(parsed.text) ? lost.empty : lost.other;
+    return newFinding('regionwise/no-cluster', 'error', firstLineOf(parsed), template, {
+      args: { name: nameOf(path) },
+    });
+  });
+}
+
+function firstLineOf({ path, text }: ParsedFile): Place {
+  const to = Math.min(text.length, Math.max(1, text.search(/[\r\n]|$/)));
+  return { block: { path, text, start: 0 }, from: 0, to };
 }

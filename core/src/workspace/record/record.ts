@@ -27,6 +27,7 @@ import { brokenList, kubectlFileEntries, openPoints } from './kubectl-lists';
 import { placementEntries } from './placement-files';
 import { unreadPlan } from './plan-files';
 import { outrankedDumps, unfittingLists, unreadOutput } from './saved-output';
+import { strayEntries } from './strays';
 import { isUnknownFile, unknownFile } from './unknown-files';
 
 /** Returns the entries of the files that are not simply used. A file may have several. */
@@ -50,6 +51,7 @@ export const recordOf = rememberedPair((cluster: Cluster, workspace: Workspace):
     ...unfittingLists(deployed, files),
     ...(sources ? openPoints(cluster, plans.get(cluster), sources) : []),
     ...placementEntries(cluster, base, workspace),
+    ...strayEntries(cluster, workspace),
   ];
 });
 
@@ -74,7 +76,9 @@ function strayLists(lists: readonly AnalysedFile[], clusters: readonly Cluster[]
 
 /** Returns the entries that are the same for every cluster. */
 const sortedFiles = remembered((files: readonly AnalysedFile[]) => {
-  const others = files.filter(({ path, kubectl, history }) => !isPlanName(path) && !kubectl && !history);
+  const others = files.filter(
+    ({ path, kubectl, history, foundAs }) => !isPlanName(path) && !kubectl && !history && foundAs !== 'stray',
+  );
   return {
     unknown: others.filter(isUnknownFile).map(unknownFile),
     ofPlans: files.filter(({ path }) => isPlanName(path)).flatMap(unreadPlan),
@@ -93,9 +97,14 @@ function isOutputOf(cluster: Cluster, path: string, { files, clusters }: Workspa
 }
 
 /** Returns the entries that keep the answers from a ✓. Those that make the commands refuse come first. */
-export function unreadFiles(cluster: Cluster, workspace: Workspace): readonly UnreadFile[] {
+export function unreadFiles(
+  cluster: Cluster,
+  workspace: Workspace,
+  question?: 'stops',
+): readonly UnreadFile[] {
   return recordOf(cluster, workspace)
     .filter((entry): entry is UnreadFile => entry.doubt !== undefined && entry.reason !== undefined)
+    .filter(({ doubt }) => question === 'stops' || !doubt.isAboutStops)
     .sort((one, other) => Number(other.doubt.refuses === 'all') - Number(one.doubt.refuses === 'all'));
 }
 

@@ -5,6 +5,7 @@ import { syntaxRefusal } from '../../base/findings/broken-text';
 import { message, tr } from '../../base/messages/message';
 import type { Cluster } from '../../input/cluster/cluster';
 import { gapOf } from '../../input/formats/pd/dump';
+import { kindByName } from '../../input/formats/pd/kind';
 import { dumpCode, messages as dumpMessages } from '../../input/formats/pd/messages';
 import { replacedDumps } from '../../input/formats/pd/state';
 import { mismatchMessage, onlyFilteredList } from '../../input/formats/pd/state-gap';
@@ -25,6 +26,7 @@ export const messages = {
   unusedLoad: tr(
     'The load in {path} is not used.<cli> Give the outputs of SHOW GLOBAL STATUS to `regionwise import`, and copy the workload that it writes into the plan file.</cli>',
   ),
+  streamed: tr('Run the same question on the command line, which reads a list of Regions of any size.'),
   outranked: tr('{path} is not used, because {other} counts instead.'),
 };
 
@@ -72,6 +74,9 @@ export function unreadOutput(file: AnalysedFile, files: readonly AnalysedFile[])
   // A dump of placement rules is parsed as an ordinary file if it was found in a folder or is open in the editor. It
   // then has no `dump` field, so recognise it by its name and check it for syntax errors.
   const loadProblem = unreadable ?? (isDumpName(path) ? syntaxRefusal([file]) : undefined);
+  // An editor cannot hold a huge list of Regions. The other files still give an answer, but not a ✓.
+  if (unreadable && kindByName(path) === 'regions')
+    return [{ ...notUnderstood(path, unreadable, { advice: message(messages.streamed) }), isQuiet: true }];
   if (loadProblem !== undefined)
     return [
       notUnderstood(path, loadProblem, {

@@ -6,6 +6,7 @@
 import { remembered } from '../../base/collections/remembered';
 import { isToml } from '../../base/text/toml/toml-file';
 import type { Directive } from '../../base/text/tree/node';
+import { kindByName } from '../../input/formats/pd/kind';
 import type { Scenario } from '../../input/formats/scenario/scenario';
 import { isKubectlName } from '../../input/import/kubectl/file-names';
 import { isFoundList } from '../../input/import/kubectl/found';
@@ -18,17 +19,23 @@ import {
   isDumpName,
   isPlacement,
   isPlacementName,
+  isPlanName,
+  isScenarioName,
   isUnassignedPlacement,
   isWorthReading,
+  maxRelatedFiles,
   mayBelong,
   namesToSearch,
   neighboursOf,
   relatedByContent,
   topologiesOf,
 } from '../neighbours';
-import { commonFolder, isSameName, resolvePath, sameFolder } from '../paths';
+import { commonFolder, folderOf, isSameName, nameOf, resolvePath, sameFolder } from '../paths';
 import { planPath } from '../plans';
+import { strayKindOf } from '../record/stray-kinds';
 import { analyseFile } from '../workspace';
+import { mayMatter } from './harmless-names';
+import { isInState, isOutput, listsStoresOf, roleInState } from './saved-state';
 import { filesBelow, namesAmong } from './subfolders';
 
 interface Located {
@@ -53,14 +60,41 @@ export interface FileView<F extends Located> {
   isInNamedFolder?(file: F): boolean;
   referencesOf(file: F): References | undefined;
   analysed(file: F): ReadFile | undefined;
+  /** Returns a loaded file without parsing it. */
+  loaded(file: F): LoadedFile | undefined;
 }
 
 export interface CandidateFile<F> {
   readonly file: F;
-  /** A file is `named` in a text, has a name `implied` by convention, or is only `listed` in a folder. */
-  readonly link: 'named' | 'implied' | 'listed';
-  /** True for listed rules or policies if the folder has several clusters. They are read only to be accounted for. */
-  readonly isAmbiguous?: true;
+  /**
+   * A file is `named` in a text, has a name `implied` by convention, or is only `listed` in a folder. It is `other` if no
+   * reader takes a file of its name, and `unsearched` if it lies beyond the limit of the search. That one is not loaded.
+   */
+  readonly link: 'named' | 'implied' | 'listed' | 'other' | 'unsearched';
+}
+
+/** A file that is analysed with another one, and the fields that its `InputFile` gets. */
+export interface NeighbourFile<F> extends CandidateFile<F> {
+  readonly flags: Pick<InputFile, 'state' | 'isAmbiguous' | 'foundAs'>;
+}
+
+/** Returns false if the text of a candidate that is `listed` or `other` shows that it cannot matter. */
+export function mayBeNeighbour(file: LoadedFile): boolean {
+  const { isRead, isStray, isOutput } = glanceAt(file);
+  return isRead || isStray || isOutput;
+}
+
+type LoadedFile = Pick<InputFile, 'path' | 'text' | 'unreadable'>;
+
+/** An editor searches at every keystroke, so each text is looked into only once. */
+const glanceAt = remembered((file: LoadedFile) => ({
+  isRead: mayBeRead(file.path) && isWorthReading(file.path, file.text),
+  isStray: strayKindOf(file) !== undefined,
+  isOutput: isOutput(file.path, file.text),
+}));
+
+function mayBeRead(path: string): boolean {
+  return mayBelong(nameOf(path)) || isKubectlName(nameOf(path));
 }
 
 /** Returns the topologies that a scenario names, or a base in another folder. Their neighbours are needed too. */
@@ -83,14 +117,25 @@ export function candidatesFor<F extends Located>(main: F, view: FileView<F>): Ca
     for (const { name, named } of neighboursOf(from.path, view.referencesOf(from)?.directives ?? [], listing))
       add(view.locate(from, named ? name : asListed(name, listing)), named ? 'named' : 'implied');
   }
-  // The lists of kubectl have no fixed names, so each folder of dumps is searched for more.
   for (const { file: dump } of [...byPath.values()].filter(({ file }) => isStoreDump(file))) {
-    for (const name of view.namesBeside(dump).filter(isKubectlName)) add(view.locate(dump, name), 'implied');
+    const listing = view.namesBeside(dump);
+    for (const name of listing.slice(0, maxRelatedFiles)) {
+      const role = roleInState(name, listing);
+      if (role !== undefined)
+        add(view.locate(dump, name.replace(/\/$/, '')), role === 'output' ? 'other' : 'implied');
+    }
   }
   for (const from of [main, ...topologies]) {
-    for (const name of [...namesToSearch(view.namesBeside(from)), ...(view.openBeside?.(from) ?? [])])
+    const listing = view.namesBeside(from);
+    for (const name of [...namesToSearch(listing), ...(view.openBeside?.(from) ?? [])])
       add(view.locate(from, name), 'listed');
-    for (const file of candidatesBelow(from, view)) add(file, 'listed');
+    if (isToml(from.path)) continue;
+    for (const name of otherNames(listing)) add(view.locate(from, name), 'other');
+    if (view.isInNamedFolder?.(from)) continue;
+    const below = filesBelow((folder) => namesIn(folder, from, view));
+    for (const file of candidatesBelow(from, below, view)) add(file, 'listed');
+    const unsearched = firstUnsearched(listing) ?? below.unsearched;
+    if (unsearched !== undefined) add(view.locate(from, unsearched), 'unsearched');
   }
   const { searched, owner } = clusterAbove(main, view);
   for (const file of searched) add(file, 'listed');
@@ -99,6 +144,17 @@ export function candidatesFor<F extends Located>(main: F, view: FileView<F>): Ca
 }
 
 const fileNamesIn = remembered((names: readonly string[]) => names.filter((name) => !name.endsWith('/')));
+
+/** Returns the names of a folder that no reader takes, and that are not known to be harmless. */
+const otherNames = remembered((listing: readonly string[]) =>
+  listing
+    .filter((name) => !mayBeRead(name) && !isScenarioName(name) && mayMatter(name, listing))
+    .slice(0, maxRelatedFiles),
+);
+
+const firstUnsearched = remembered(
+  (listing: readonly string[]) => listing.filter(mayBelong).sort()[maxRelatedFiles],
+);
 
 function isStoreDump({ path }: Located): boolean {
   return /(?:^|\/)state\/store\.json$/.test(path);
@@ -111,9 +167,11 @@ function namesIn<F extends Located>(folder: string, from: F, view: FileView<F>):
 }
 
 /** Returns what may be rules or policies in the subfolders. Only if there are some, it matters whose they are. */
-function candidatesBelow<F extends Located>(from: F, view: FileView<F>): F[] {
-  if (isToml(from.path) || view.isInNamedFolder?.(from)) return [];
-  const { placement, topologies } = filesBelow((folder) => namesIn(folder, from, view));
+function candidatesBelow<F extends Located>(
+  from: F,
+  { placement, topologies }: ReturnType<typeof filesBelow>,
+  view: FileView<F>,
+): F[] {
   const locate = (name: string) => view.locate(from, name) ?? [];
   const files = placement.flatMap(locate);
   return analysedAmong(files, view).some(isPlacement) ? [...files, ...topologies.flatMap(locate)] : files;
@@ -149,7 +207,7 @@ function forPlacement<F extends Located>(candidates: readonly CandidateFile<F>[]
   return candidates.flatMap((candidate): CandidateFile<F>[] => {
     const { path } = candidate.file;
     if (isDumpName(path)) return [candidate];
-    return mayBelong(path) ? [{ ...candidate, link: 'listed' }] : [];
+    return mayBelong(path) && candidate.link !== 'unsearched' ? [{ ...candidate, link: 'listed' }] : [];
   });
 }
 
@@ -159,28 +217,97 @@ function asListed(name: string, listing: readonly string[]): string {
   return listing.find((listed) => isSameName(listed, name)) ?? name;
 }
 
-/** Returns the candidates that belong to `main`. One that is only listed must concern the same cluster. */
-export function neighbourhoodOf<F extends Located>(main: F, view: FileView<F>): CandidateFile<F>[] {
+/** Returns the candidates that belong to `main`, and those that may belong to it. */
+export function neighbourhoodOf<F extends Located>(main: F, view: FileView<F>): NeighbourFile<F>[] {
   const candidates = candidatesFor(main, view);
+  const own = ownFiles(main, candidates, view);
+  const ownPaths = new Set(own.map(({ file }) => file.path));
+  const others = candidates.filter(({ file }) => !ownPaths.has(file.path));
+  return [...own, ...foundFiles(main, own, others, view)];
+}
+
+/** Returns the candidates that a reader takes. One that is only listed must concern the same cluster. */
+function ownFiles<F extends Located>(
+  main: F,
+  all: readonly CandidateFile<F>[],
+  view: FileView<F>,
+): NeighbourFile<F>[] {
+  const flagged = (candidate: CandidateFile<F>): NeighbourFile<F> => ({
+    ...candidate,
+    flags: candidate.link === 'implied' && isDumpName(candidate.file.path) ? { state: true } : {},
+  });
+  const candidates = all.filter(({ link }) => link !== 'other' && link !== 'unsearched');
   const linked = candidates.filter(({ link }) => link !== 'listed');
-  if (!candidates.some(({ file, link }) => link === 'listed' && view.analysed(file))) return linked;
+  if (!candidates.some(({ file, link }) => link === 'listed' && view.analysed(file)))
+    return linked.map(flagged);
   const { owner } = clusterAbove(main, view);
   const ofOwner = owner
-    ? forPlacement([{ file: owner, link: 'listed' }, ...neighbourhoodOf(owner, view)])
+    ? forPlacement([{ file: owner, link: 'listed' }, ...ownFiles(owner, candidatesFor(owner, view), view)])
     : [];
   if (ofOwner.some(({ file }) => file.path === main.path))
-    return ofOwner.filter(({ file }) => file.path !== main.path);
+    return ofOwner.filter(({ file }) => file.path !== main.path).map((one) => ({ ...flagged(one), ...one }));
   const files = candidates.map(({ file }) => file);
   const related = [main, ...namedTopologies(main, view)].flatMap((from) =>
     relatedTo(from, files, view).map(({ parsed }) => parsed.path),
   );
-  return candidates.flatMap((candidate): CandidateFile<F>[] => {
-    if (candidate.link !== 'listed' || related.includes(candidate.file.path)) return [candidate];
+  return candidates.flatMap((candidate): NeighbourFile<F>[] => {
+    if (candidate.link !== 'listed' || related.includes(candidate.file.path)) return [flagged(candidate)];
     const isBesideCluster =
       view.analysed(main)?.read.clusters.length && !isBelow(candidate.file.path, main.path);
     const file = isBesideCluster ? view.analysed(candidate.file) : undefined;
-    return file && isUnassignedPlacement(file) ? [{ ...candidate, isAmbiguous: true }] : [];
+    // In a folder with several clusters, rules and policies are read only to be accounted for.
+    return file && isUnassignedPlacement(file) ? [{ ...candidate, flags: { isAmbiguous: true } }] : [];
   });
+}
+
+/** Returns those of the `others` that show the state of the cluster, or that the record must account for. */
+function foundFiles<F extends Located>(
+  main: F,
+  own: readonly CandidateFile<F>[],
+  others: readonly CandidateFile<F>[],
+  view: FileView<F>,
+): NeighbourFile<F>[] {
+  const suspects = others.flatMap((candidate) => {
+    const loaded = candidate.link === 'unsearched' ? undefined : view.loaded(candidate.file);
+    return candidate.link === 'unsearched' || (loaded && mayBeNeighbour(loaded))
+      ? { ...candidate, loaded }
+      : [];
+  });
+  if (suspects.length === 0) return [];
+  const clusters = [
+    main,
+    ...own.map(({ file }) => file).filter(({ path }) => /\.ya?ml$/i.test(path)),
+  ].flatMap((file) => view.analysed(file)?.read.clusters ?? []);
+  const folders = new Set(clusters.map(({ path }) => folderOf(path)));
+  const outputs = suspects.flatMap(({ loaded }) => (loaded && glanceAt(loaded).isOutput ? loaded : []));
+  const lists = outputs.filter(({ text }) => clusters.some((cluster) => listsStoresOf(cluster, text)));
+  // Other output of pd-ctl has no addresses, so it counts beside a list that has the cluster's.
+  const isOwnOutput = (output: (typeof outputs)[number]) =>
+    isInState(output.path) ||
+    lists.includes(output) ||
+    (lists.length > 0 && !['stores', undefined].includes(kindByName(output.path)));
+  return suspects.flatMap(({ file, link, loaded }): NeighbourFile<F>[] => {
+    const foundAs = (as: NonNullable<InputFile['foundAs']>) => [{ file, link, flags: { foundAs: as } }];
+    if (loaded === undefined) return clusters.length > 0 ? foundAs('unsearched') : [];
+    if (!folders.has(folderOf(isInState(file.path) ? folderOf(file.path) : file.path))) return [];
+    if (outputs.includes(loaded)) return isOwnOutput(loaded) ? foundAs('output') : [];
+    const listing = view.namesBeside(file);
+    // A plan file and the topology that it is named after are another cluster.
+    const name = nameOf(file.path);
+    const isPaired = listing.some(
+      (other) =>
+        other !== name && (planPath(name) === other || (isPlanName(name) && isNamedAfter(name, other))),
+    );
+    const analysed = glanceAt(loaded).isRead ? view.analysed(file) : undefined;
+    const isBroken = analysed?.read.kind === 'none' && analysed.parsed.problems.length > 0;
+    const isStray = isBroken || (glanceAt(loaded).isStray && !analysed?.read.clusters.length);
+    const isOwnPlan = clusters.some(({ path }) => isNamedAfter(name, nameOf(path)));
+    return isStray && (!isPaired || isOwnPlan) ? foundAs('stray') : [];
+  });
+}
+
+function isNamedAfter(plan: string, topology: string): boolean {
+  return /\.ya?ml$/i.test(topology) && isSameName(planPath(topology), plan.replace(/yml$/i, 'yaml'));
 }
 
 const isList = remembered(({ path, text }: ReadFile['parsed']) => isFoundList(path, text));
@@ -250,10 +377,11 @@ export function withNeighbours(path: string, folder: readonly InputFile[]): Inpu
     namesBeside: (from) => namesAmong([...analyses.keys()], commonFolder([from.path])),
     referencesOf: (file) => referencesIn(analyses.get(file.path)),
     analysed: (file) => analyses.get(file.path),
+    loaded: () => undefined,
   });
   return [
     main,
-    ...neighbours.flatMap(({ file: { path }, isAmbiguous }) =>
+    ...neighbours.flatMap(({ file: { path }, flags: { isAmbiguous } }) =>
       files
         .filter((file) => file.path === path)
         .map((file) => ({ ...file, companion: true as const, ...(isAmbiguous && { isAmbiguous }) })),

@@ -8,7 +8,7 @@ import { isPlacementName, isPlanName, maxRelatedFiles, mayBelong } from '../neig
 export const alternativesSuffix = '.alternatives';
 
 /** The most subfolders that are listed. */
-const maxFolders = 50;
+const maxFolders = 500;
 
 /** Matches the names of the folders and files that are searched first. */
 const likelyName = /polic|placement|rule|sql|schema|migrat|ddl|db\b|database/i;
@@ -21,7 +21,7 @@ export function isSearchedFolder(name: string): boolean {
 /** Sorts the names of a folder by what they may hold. The name of a subfolder ends with `/`. */
 const sortedNames = remembered((listing: readonly string[]) => {
   const names = listing.toSorted();
-  const some = (isWanted: (name: string) => boolean) => names.filter(isWanted).slice(0, maxRelatedFiles);
+  const some = (isWanted: (name: string) => boolean) => names.filter(isWanted);
   // Rules beside a list of stores are saved output, which counts only in the folder `state` or with `--state`.
   const hasDumps = names.some((name) => /\.json$/i.test(name) && kindByName(name) === 'stores');
   const isPlacement = (name: string) => isPlacementName(name) && !(hasDumps && /\.json$/i.test(name));
@@ -40,7 +40,7 @@ const sortedNames = remembered((listing: readonly string[]) => {
 
 /**
  * Returns the paths in the subfolders that may have rules or policies, and those that may describe another cluster.
- * `namesIn` lists a folder, which is '' or a relative path that ends with `/`.
+ * `unsearched` is the first file or folder beyond the limits. `namesIn` lists a folder, which is '' or a relative path that ends with `/`.
  */
 export function filesBelow(namesIn: (folder: string) => readonly string[]) {
   const likely: string[] = [];
@@ -57,12 +57,13 @@ export function filesBelow(namesIn: (folder: string) => readonly string[]) {
   const placement: string[] = [];
   const topologies: string[] = [];
   const add = (paths: string[], folder: string, names: readonly string[] = []) => {
-    for (const name of names) if (paths.length < maxRelatedFiles) paths.push(folder + name);
+    for (const name of names) if (paths.length <= maxRelatedFiles) paths.push(folder + name);
   };
   for (const rank of [0, 1, 2])
     for (const { folder, names } of listed) add(placement, folder, names.placement[rank]);
   for (const { folder, names } of listed) add(topologies, folder, names.topologies);
-  return { placement, topologies };
+  const unsearched = placement.splice(maxRelatedFiles)[0] ?? likely[0] ?? others[0];
+  return { placement, topologies, unsearched };
 }
 
 /** Returns the names directly in a folder, given the paths of all files. `folder` is '' or ends with `/`. */

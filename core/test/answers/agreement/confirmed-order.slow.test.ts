@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { type InputFile, survive } from '#core/index';
+import { open } from '#core/workspace/open';
 import { measurementsOf } from '../../../../tools/conformance/measurements';
 import { quickSize } from '../../../src/answers/size/quick-size';
-import { openCluster } from '../../../src/commands/answer';
 import { describeCluster } from '../../../src/model/description/describe';
 import { size } from '../../lazy-size/library';
 import { filesOf } from '../../model/capacity/clusters';
@@ -63,7 +63,7 @@ describe('near the limit of the disks, a warning about the repair comes with an 
     for (const gb of [768, 772, 778, 785])
       it(`${gb} GB${isIsolated ? ', with isolation-level' : ''}`, () => {
         const plan = `workload: { data: ${gb} GB }\nformulas: { disk_per_byte: 1, raft_log: 10 GB }\nobjectives: { repair: ${isIsolated ? 'anywhere' : 'in-place'} }`;
-        const opened = openCluster(filesOf({ tikv: [2, 2, 2], isIsolated }, plan), { language: 'en' });
+        const opened = open(filesOf({ tikv: [2, 2, 2], isIsolated }, plan), {}).proposal;
         assert.ok(opened.ok);
         const { outcome, needs } = quickSize(describeCluster(opened.result.cluster, opened.result.plan), {
           language: 'en',

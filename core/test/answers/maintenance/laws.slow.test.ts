@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import { stringify } from 'yaml';
 import { judgingTakeDowns } from '#core/answers/maintenance/take-down';
 import { toEnd } from '#core/base/steps';
-import { openCluster } from '#core/commands/answer';
 import { type InputFile, type MaintenanceResult, simulate } from '#core/index';
 import { describeCluster } from '#core/model/description/describe';
+import { open } from '#core/workspace/open';
 import { runs } from '../../../../tools/mocha/runs';
 import { questions } from '../agreement/drawn';
 import { realistic, filesOf as realisticFiles } from '../agreement/realistic';
@@ -24,7 +24,7 @@ const together = (files: readonly InputFile[], machines: readonly string[]) =>
   planned(files, { stop: machines.map((name) => `machine=${name}`) });
 
 function descriptionOf(files: readonly InputFile[]) {
-  const opened = openCluster(files, { language: 'en' });
+  const opened = open(files, {}).proposal;
   assert.ok(opened.ok);
   return describeCluster(opened.result.cluster, opened.result.plan);
 }

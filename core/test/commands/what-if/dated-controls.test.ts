@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
-import { openCluster } from '#core/commands/answer';
 import { controlFor } from '#core/generate/what-if/control-for';
 import { withControlValue } from '#core/generate/what-if/rewrite';
+import { open } from '#core/workspace/open';
 import { proposalOf, textIn } from '#core/workspace/proposal/proposal';
 import { threeZones } from '../../three-zones';
 
 describe('the controls of a plan whose figures are a year old', () => {
   const proposalWith = (growth: string) => {
     const plan = `asOf: 2026-03-01\nworkload:\n  data: 1 TB\n  ${growth}\n  qps: 1000\n  qpsGrowth: 20 %/year`;
-    const opened = openCluster(threeZones(plan), { language: 'en', today: '2027-03-01' });
+    const opened = open(threeZones(plan), { today: '2027-03-01' }).proposal;
     assert.ok(opened.ok);
     return proposalOf(opened.result.workspace, opened.result.cluster);
   };

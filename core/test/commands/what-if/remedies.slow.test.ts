@@ -9,13 +9,13 @@ import { quickSize } from '#core/answers/size/quick-size';
 import { ordersOf } from '#core/answers/size/verdict/accepted-orders';
 import { groupBy } from '#core/base/collections/maps';
 import { toEnd } from '#core/base/steps';
-import { openCluster } from '#core/commands/answer';
 import { WhatIf } from '#core/commands/what-if/what-if';
 import { orderEdits } from '#core/generate/what-if/nodes';
 import { withControlEdits } from '#core/generate/what-if/rewrite';
 import { describeCluster } from '#core/model/description/describe';
 import { isWorse } from '#core/model/results/verdict';
 import type { InputFile } from '#core/workspace/files';
+import { open } from '#core/workspace/open';
 import { proposalOf } from '#core/workspace/proposal/proposal';
 import { runs } from '../../../../tools/mocha/runs';
 import { filesOf, realistic, usual } from '../../answers/agreement/realistic';
@@ -62,10 +62,10 @@ const estimated = fc
 
 /** Reads the texts anew, so that the answer shares nothing with the search that gave the advice. */
 function asked(files: readonly InputFile[]) {
-  const opened = openCluster(
+  const opened = open(
     files.map(({ path, text }) => ({ path, text })),
-    { language },
-  );
+    {},
+  ).proposal;
   assert.ok(opened.ok);
   const described = describeCluster(opened.result.cluster, opened.result.plan);
   const sized = quickSize(described, { language });

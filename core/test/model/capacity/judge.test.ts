@@ -3,12 +3,12 @@ import fc from 'fast-check';
 import { ordersOf } from '#core/answers/size/verdict/accepted-orders';
 import { sum } from '#core/base/collections/sum';
 import { render } from '#core/base/messages/message';
-import { openCluster } from '#core/commands/answer';
 import { simulate } from '#core/commands/simulate';
 import { placedFleetOf } from '#core/model/capacity/assumed-domains';
 import { usagesAllUp } from '#core/model/capacity/judge';
 import { crowdedCopies, proportionalCopies } from '#core/model/capacity/placed-copies';
 import { describeCluster } from '#core/model/description/describe';
+import { open } from '#core/workspace/open';
 import { runs } from '../../../../tools/mocha/runs';
 import { filesOf as realisticFiles, usual } from '../../answers/agreement/realistic';
 import { resultOf } from '../../answers/survive/three-zones';
@@ -156,7 +156,7 @@ describe('the busiest node', () => {
     fc.assert(
       fc.property(shapes, fc.constantFrom(2, 4), (shape, followers) => {
         const files = filesOf({ ...shape, sql: pinnedLeader(followers) }, stored('data: 100 GB'));
-        const { cluster, plan } = resultOf(openCluster(files, { language }));
+        const { cluster, plan } = resultOf(open(files, {}).proposal);
         const { groups, rules } = placedFleetOf(describeCluster(cluster, plan));
         for (const stores of [proportionalCopies(groups, rules), crowdedCopies(groups, rules)]) {
           assert.ok(stores.every(({ held }) => held < 1.000001));
@@ -191,7 +191,7 @@ describe('equal Pods that were measured at 70 % of their disks are that full', (
   ] as const)
     it(name, () => {
       const files = realisticFiles({ ...usual, platform: 'kubernetes', isolation: true, replicas });
-      const { cluster, plan } = resultOf(openCluster([...files, ...more], { language }));
+      const { cluster, plan } = resultOf(open([...files, ...more], {}).proposal);
       const described = describeCluster(cluster, plan);
       const usages = usagesAllUp(placedFleetOf(described), described.demand, { month: 0, end: 'mid' });
       assert.equal(usages.find(({ resource }) => resource === 'disk-space')?.use.toFixed(2), '0.70');
@@ -247,7 +247,7 @@ describe('the nodes to add', () => {
         ...file,
         text: file.text.replace('disk: 1 TB', 'disks: [{ size: 1 TB, iops: 3000, bandwidth: 125 MB/s }]'),
       }));
-      const { cluster, plan } = resultOf(openCluster(files, { language }));
+      const { cluster, plan } = resultOf(open(files, {}).proposal);
       return ordersOf(describeCluster(cluster, plan))[0]?.count.mid;
     });
     assert.equal(new Set(counts).size, 1, counts.join());

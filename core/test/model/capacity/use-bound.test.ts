@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { openCluster } from '#core/commands/answer';
 import { placedFleetOf } from '#core/model/capacity/assumed-domains';
 import { situationAllUp } from '#core/model/capacity/judge';
 import { isBeyond, loadsOf, usagesBeyond, usagesOf } from '#core/model/capacity/usage';
 import { describeCluster } from '#core/model/description/describe';
+import { open } from '#core/workspace/open';
 import { runs } from '../../../../tools/mocha/runs';
 import { resultOf } from '../../answers/survive/three-zones';
 import { filesOf } from './clusters';
@@ -27,7 +27,7 @@ describe('the bound that skips loads far from their limits', () => {
     fc.assert(
       fc.property(shapes, workloads, (shape, workload) => {
         const plan = `workload: ${JSON.stringify({ ...workload, growth: '50 %/year' })}`;
-        const opened = resultOf(openCluster(filesOf(shape, plan), { language: 'en' }));
+        const opened = resultOf(open(filesOf(shape, plan), {}).proposal);
         const described = describeCluster(opened.cluster, opened.plan);
         const fleet = placedFleetOf(described);
         const situation = situationAllUp(fleet);

@@ -3,16 +3,12 @@ import { published } from '#core/commands';
 import { change as planChange } from '#core/index';
 import { toJson } from '#core/model';
 import { changeDocument, changeSummary } from '#core/present';
-import { readClusterVersionFlag } from '../cluster-version';
-import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
-import { type ExitCode, exitCode } from '../exit';
-import { readVersions, splitOperands } from '../files/versions';
-import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
+import { type Call, type CliCommand, type Ending, isRefusal, refuse, type UsageRefusal } from '../command';
+import { clusterVersionFlag, formatFlag } from '../flags';
+import { inputFlags, readOptions, readVersions } from '../input';
 import { changeText } from '../output/change-text';
 import { printWarnings } from '../output/warnings';
 import { ProgressLine } from '../progress';
-import { readTodayFlag, todayFlag } from '../time-flag';
-import { setFlag } from '../workload-flags';
 
 const needsTwoOperands = tr(
   'change needs today’s topology and the wanted one, as in `regionwise change HEAD:topology.yaml topology.yaml`',
@@ -35,11 +31,7 @@ export const change: CliCommand = {
   ],
   flags: [
     formatFlag('text', 'json', 'markdown'),
-    clusterFlag,
-    clusterNameFlag,
-    setFlag,
-    todayFlag,
-    stateFlag,
+    ...inputFlags.filter((flag) => flag !== clusterVersionFlag),
     {
       ...clusterVersionFlag,
       about: tr('the version of TiDB that runs today'),
@@ -53,37 +45,28 @@ export const change: CliCommand = {
   ],
   exits: {
     clean: tr('there is a change plan, or nothing to do'),
-    findings: tr('something is refused, or no order of steps is safe'),
+    findings: tr('something is refused, no order of steps is safe, or the files do not show that one is'),
   },
+  failsOn: () => 'unknown',
   run,
 };
 
-async function run(call: Call): Promise<ExitCode | UsageRefusal> {
-  const { paths, lists } = await splitOperands(call);
+async function run(call: Call): Promise<Ending | UsageRefusal> {
   const { flags, language, terminal } = call;
-  const [from, to] = paths;
-  if (from === undefined || to === undefined || paths.length > 2) return refuse(message(needsTwoOperands));
-  const versionOption = readClusterVersionFlag(flags);
-  if (isRefusal(versionOption)) return versionOption;
-  const today = readTodayFlag(call);
-  if (isRefusal(today)) return today;
-  const versions = await readVersions(paths, call, lists);
+  if (call.paths.length < 2) return refuse(message(needsTwoOperands));
+  const options = readOptions(call);
+  if (isRefusal(options)) return options;
+  const versions = await readVersions(call);
   if (isRefusal(versions)) return versions;
-  const [todayFiles = [], wantedFiles = []] = versions;
-  if (isRefusal(todayFiles)) return todayFiles;
-  if (isRefusal(wantedFiles)) return wantedFiles;
+  const [from, to, surplus] = versions;
+  if (from === undefined || to === undefined || surplus) return refuse(message(needsTwoOperands));
   const progress = new ProgressLine('change', terminal);
-  const answer = planChange(todayFiles, wantedFiles, {
-    language,
-    cluster: flags.text('cluster'),
+  const answer = planChange(from.files, to.files, {
     onStep: (fractionDone) => progress.report(fractionDone),
-    clusterName: flags.text('cluster-name'),
-    set: flags.all('set'),
-    today,
-    ...versionOption,
+    ...options,
   });
   if (!answer.ok) return refuse(answer.problem);
-  const result = withFields(answer.result, { from, to });
+  const result = withFields(answer.result, { from: from.operand, to: to.operand });
   terminal.onResult?.(result);
   printWarnings(result, call);
   const linkTo = (path: string) =>
@@ -96,5 +79,5 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
         ? changeDocument(result, changeSummary(result, language), language, linkTo)
         : changeText(result, call),
   );
-  return result.ok ? exitCode.clean : exitCode.findings;
+  return { mark: result.outcome.status, fails: !result.ok };
 }

@@ -18,30 +18,25 @@ import {
   type SettingsByPath,
   settingsAmong,
 } from '#core/workspace';
-import { readClusterVersionFlag } from '../cluster-version';
-import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
-import { type ExitCode, exitCode } from '../exit';
-import { readWithState } from '../files/input';
-import type { InputSet } from '../files/read';
+import { type Call, type CliCommand, type Ending, isRefusal, refuse, type UsageRefusal } from '../command';
+import { isYamlName } from '../files/candidates';
+import { defaultStdinName, type InputSet, readFiles } from '../files/read';
 import {
   allFlag,
   baselineFlag,
-  clusterVersionFlag,
   dryRunFlag,
   failOnFlag,
   fixFlag,
   formatFlag,
   outputFlag,
-  stateFlag,
   stdinFilenameFlag,
   writeBaselineFlag,
 } from '../flags';
+import { overridingFlags, readOptions } from '../input';
 import { cliMessages } from '../messages';
 import { checkFormats } from '../output/check';
 import { deliver, readDestinations } from '../output/deliver';
 import { printWarnings } from '../output/warnings';
-import { readTodayFlag, todayFlag } from '../time-flag';
-import { setFlag } from '../workload-flags';
 import {
   openBaseline,
   refuseMisusedBaselineFlags,
@@ -89,10 +84,7 @@ export const check: CliCommand = {
     failOnFlag,
     baselineFlag,
     writeBaselineFlag,
-    stateFlag,
-    setFlag,
-    todayFlag,
-    clusterVersionFlag,
+    ...overridingFlags,
     stdinFilenameFlag,
     fixFlag,
     dryRunFlag,
@@ -104,12 +96,10 @@ export const check: CliCommand = {
   run,
 };
 
-async function run(call: Call): Promise<ExitCode | UsageRefusal> {
+async function run(call: Call): Promise<Ending | UsageRefusal> {
   const { flags, terminal } = call;
-  const versionOption = readClusterVersionFlag(flags);
-  if (isRefusal(versionOption)) return versionOption;
-  const today = readTodayFlag(call);
-  if (isRefusal(today)) return today;
+  const inputOptions = readOptions(call);
+  if (isRefusal(inputOptions)) return inputOptions;
   const misuseRefusal = refuseMisusedArguments(call);
   if (misuseRefusal !== undefined) return misuseRefusal;
   const outputDestinations = readDestinations(flags);
@@ -117,15 +107,15 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   const baseline = await openBaseline(call);
   if (isRefusal(baseline)) return baseline;
   const stdinFilename = flags.text('stdin-filename');
-  const originalInput = await readWithState(call.paths, terminal, flags.text('state'), stdinFilename);
+  const originalInput = await readFiles(call.paths, terminal, { state: flags.text('state'), stdinFilename });
   const settings = settingsAmong(originalInput.files);
   const language = flags.has('lang')
     ? call.language
     : (languageFromSettings(originalInput.files, settings) ?? call.language);
   // The clock only lets `ignore` entries expire, so that unchanged files keep their findings.
-  const time = { today: today ?? terminal.today(), keepsFigures: today === undefined };
-  const options = { language, ...time, nowMs: terminal.nowMs, ...versionOption };
-  const checkOptions = { ...options, set: flags.all('set') };
+  const { set, ...shared } = inputOptions;
+  const options = { ...shared, language, keepsFigures: !flags.has('today'), nowMs: terminal.nowMs };
+  const checkOptions = { ...options, set };
   // The fixes are made without `--set`, so that its values reach no file. A bad value must stop the run before them.
   const trial =
     flags.has('fix') && flags.has('set') ? checkFiles(originalInput.files, checkOptions) : undefined;
@@ -145,7 +135,7 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
     const confirmation = await writeBaseline(fullResult, input, call);
     if (isRefusal(confirmation)) return confirmation;
     printToStderr(confirmation);
-    return exitCode.clean;
+    return {};
   }
   const result = withoutAccepted(baseline, fullResult, input, call);
   if (flags.text('format') !== 'json') printWarnings(result, { ...call, language });
@@ -166,8 +156,23 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   });
   for (const stale of staleEntryMessages(result, call)) printToStderr(stale);
   for (const error of [...readErrors, ...writeErrors]) printToStderr(error);
-  if (readErrors.length + writeErrors.length > 0) return exitCode.unusable;
-  return fails(result) ? exitCode.findings : exitCode.clean;
+  const isIncomplete = readErrors.length + writeErrors.length > 0 || lacksContent(fullResult, input);
+  return { fails: fails(result), isIncomplete };
+}
+
+/**
+ * Returns true if the run should have checked something, and did not. A Git hook names files of every kind, so named
+ * files count only if they look like what a failed command leaves.
+ */
+function lacksContent(result: CheckResult, { files, stdinPath, hasFolder }: InputSet): boolean {
+  if (files.some(({ path, text }) => path === stdinPath && isEmptyYaml(text))) return true;
+  const isChecked = result.files.some(
+    ({ kind, findings }) => findings.length > 0 || !['none', 'settings'].includes(kind),
+  );
+  if (isChecked) return false;
+  const isPipe = stdinPath === defaultStdinName;
+  const isRemnant = ({ path, text }: InputFile) => isYamlName(path) && /^\s*(?:<|$)/.test(text);
+  return hasFolder === true || isPipe || files.some((file) => !file.companion && isRemnant(file));
 }
 
 function refuseMisusedArguments(call: Call): UsageRefusal | undefined {

@@ -1,14 +1,11 @@
 import { tr } from '#core/base';
-import { collect as collectFrom, withSetKeys } from '#core/commands';
-import { readClusterVersionFlag } from '../cluster-version';
-import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
-import { type ExitCode, exitCode } from '../exit';
-import { readInput } from '../files/read';
+import { answerWith, collect as collectFrom } from '#core/commands';
+import { type Call, type CliCommand, type Ending, isRefusal, refuse, type UsageRefusal } from '../command';
+import { readFiles } from '../files/read';
 import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag } from '../flags';
-import { readTodayFlag, todayFlag } from '../time-flag';
+import { readOptions } from '../input';
+import { todayFlag } from '../time-flag';
 import { setFlag } from '../workload-flags';
-
-const defaultFolder = 'state';
 
 /**
  * `regionwise collect` prints a script that saves the dumps of a running cluster in a folder, which `--state` can
@@ -33,7 +30,7 @@ export const collect: CliCommand = {
       name: 'to',
       type: 'text',
       placeholder: 'DIR',
-      about: tr('the folder for the pd-ctl output (default: {defaultFolder})', { defaultFolder }),
+      about: tr('the folder for the pd-ctl output (default: `state` beside the topology)'),
     },
     formatFlag('text', 'json'),
     clusterFlag,
@@ -48,28 +45,18 @@ export const collect: CliCommand = {
   run,
 };
 
-async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode | UsageRefusal> {
-  const versionOption = readClusterVersionFlag(flags);
-  if (isRefusal(versionOption)) return versionOption;
-  const today = readTodayFlag({ flags });
-  if (isRefusal(today)) return today;
-  // The last argument turns off the reading of existing dumps, because they do not affect how new dumps are taken.
-  const input = await readInput(paths, terminal, undefined, false);
+async function run(call: Call): Promise<Ending | UsageRefusal> {
+  const { paths, flags, terminal } = call;
+  const inputOptions = readOptions(call);
+  if (isRefusal(inputOptions)) return inputOptions;
+  // Existing dumps do not affect how new dumps are taken.
+  const input = await readFiles(paths, terminal, { state: false });
   const [unreadable] = input.refusals;
   if (unreadable !== undefined) return refuse(unreadable);
-  const cluster = flags.text('cluster');
-  const options = {
-    language,
-    folder: flags.text('to') ?? defaultFolder,
-    clusterName: flags.text('cluster-name'),
-    ...versionOption,
-    ...(cluster === undefined ? {} : { cluster }),
-    set: flags.all('set'),
-    today,
-  };
-  const answer = withSetKeys(input.files, options, (files) => collectFrom(files, options));
+  const options = { ...inputOptions, folder: flags.text('to') };
+  const answer = answerWith(input.files, 'stores', options, (files) => collectFrom(files, options));
   if (!answer.ok) return refuse(answer.problem);
   const asJson = flags.text('format') === 'json';
   terminal.out(asJson ? `${JSON.stringify(answer.result, undefined, 2)}\n` : answer.result.script);
-  return exitCode.clean;
+  return {};
 }

@@ -1,14 +1,11 @@
-import { message, type OnStep, toEnd, tr, translate, verbatim } from '#core/base';
-import { type Comparison, comparing, published, wholeCluster } from '#core/commands';
+import { message, type OnStep, tr, translate, verbatim } from '#core/base';
+import { type Comparison, compareFiles, published, wholeCluster } from '#core/commands';
 import { isSettings } from '#core/input';
 import { type CompareResult, toJson } from '#core/model';
 import { asSentence, compareSummary, summaryMarkdown } from '#core/present';
 import { sameFolder } from '#core/workspace';
 import { comparePage } from '../../report/compare/page';
-import { readClusterVersionFlag } from '../cluster-version';
-import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
-import { type ExitCode, exitCode } from '../exit';
-import { readVersions, splitOperands } from '../files/versions';
+import { type Call, type CliCommand, type Ending, isRefusal, refuse, type UsageRefusal } from '../command';
 import { filesIn } from '../files/write-new';
 import { writeFilesAndPage } from '../files/write-report';
 import {
@@ -20,6 +17,7 @@ import {
   htmlFlag,
   stateFlag,
 } from '../flags';
+import { readOptions, readVersions } from '../input';
 import { inputFlagsOf } from '../output/print-answer';
 import { summaryText } from '../output/summary-text';
 import { printWarnings } from '../output/warnings';
@@ -27,7 +25,7 @@ import { ProgressLine } from '../progress';
 import { outcomeLine } from '../text/outcome';
 import { screen } from '../text/screen';
 import { fittedTable } from '../text/summary-table';
-import { readTodayFlag, todayFlag } from '../time-flag';
+import { todayFlag } from '../time-flag';
 import { readWorkloadFlags, workloadFlags } from '../workload-flags';
 
 const needsOperand = tr(
@@ -95,39 +93,26 @@ export const compare: CliCommand = {
     { ...clusterVersionFlag, about: tr('the version of TiDB that runs today') },
   ],
   exits: { clean: tr('success'), findings: tr('the last option fails') },
+  failsOn: () => 'failed',
   run,
 };
 
-async function run(call: Call): Promise<ExitCode | UsageRefusal> {
-  const { paths, lists } = await splitOperands(call);
+async function run(call: Call): Promise<Ending | UsageRefusal> {
   const { flags, language, terminal, reportSkippedInput } = call;
-  if (paths.length === 0) return refuse(message(needsOperand));
-  const versionOption = readClusterVersionFlag(flags);
-  if (isRefusal(versionOption)) return versionOption;
-  const day = readTodayFlag(call) ?? terminal.today();
-  if (isRefusal(day)) return day;
-  const versions = await readVersions(paths, call, lists);
+  const inputOptions = readOptions(call);
+  if (isRefusal(inputOptions)) return inputOptions;
+  const versions = await readVersions(call);
   if (isRefusal(versions)) return versions;
-  const [today = [], ...others] = versions;
-  if (isRefusal(today)) return today;
-  const steps = comparing(
-    today,
-    others.flatMap((files) => (isRefusal(files) ? [] : [files])),
-    {
-      language,
-      names: paths.filter((_, index) => !isRefusal(versions[index])),
-      edits: flags.all('edit'),
-      flags: readWorkloadFlags(flags),
-      today: day,
-      cluster: flags.text('cluster'),
-      clusterName: flags.text('cluster-name'),
-      ...versionOption,
-    },
-  );
-  const answer = toEnd(steps, progressOf(call));
+  const [today, ...others] = versions.map(({ files }) => files);
+  if (today === undefined) return refuse(message(needsOperand));
+  // The flags of the workload include those of `--set`.
+  const { set: _, ...options } = inputOptions;
+  const names = versions.map(({ operand }) => operand);
+  const wishes = { names, edits: flags.all('edit'), flags: readWorkloadFlags(flags) };
+  const answer = compareFiles(today, others, { ...options, ...wishes }, progressOf(call));
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer.result;
-  const written = await writeOutputs(answer.result, day, call);
+  const written = await writeOutputs(answer.result, options.today, call);
   if (isRefusal(written)) return written;
   terminal.onResult?.(result);
   printWarnings({ warnings: [...new Set(result.options.flatMap(({ warnings = [] }) => warnings))] }, call);
@@ -143,12 +128,9 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   if (format === 'json') terminal.out(toJson(published(result, summary, language)));
   else if (format === 'markdown') terminal.out(`${summaryMarkdown(summary, language, 'all')}\n`);
   else terminal.out(summaryText(summary, { ...call, all: flags.has('all') }));
-  const problems = [
-    ...others.flatMap((files) => (isRefusal(files) ? [files.refused] : [])),
-    ...result.options.flatMap(({ problem }) => problem ?? []),
-  ];
+  const problems = result.options.flatMap(({ problem }) => problem ?? []);
   for (const problem of problems) reportSkippedInput(message(verbatim('{problem}'), { problem }));
-  return result.outcome.status === 'failed' ? exitCode.findings : exitCode.clean;
+  return { mark: result.outcome.status };
 }
 
 /** Returns the callback that reports progress. A terminal shows the table while the change plans are being made. */

@@ -6,18 +6,17 @@ import { overviewFor, report } from '#core/commands';
 import { allClustersSummary } from '#core/present';
 import { type InputFile, withSlashes } from '#core/workspace';
 import { version } from '../../version';
-import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
+import { type Call, type CliCommand, type Ending, isRefusal, refuse, type UsageRefusal } from '../command';
 import { commandLine } from '../command-line';
-import { type ExitCode, exitCode } from '../exit';
-import { readForAnswer } from '../files/input';
 import { absolutePath } from '../files/location';
 import { writeReport } from '../files/write-report';
 import { htmlFlag } from '../flags';
+import { readInput } from '../input';
 import { cliMessages } from '../messages';
 import { reportTitle, reportWrittenMessage } from '../output/messages';
 import { summaryText } from '../output/summary-text';
 import { ProgressLine } from '../progress';
-import { readTodayFlag, todayFlag } from '../time-flag';
+import { todayFlag } from '../time-flag';
 import { runTour } from './demo-tour';
 
 /**
@@ -50,13 +49,11 @@ export const demo: CliCommand = {
   run,
 };
 
-async function run(call: Call): Promise<ExitCode | UsageRefusal> {
+async function run(call: Call): Promise<Ending | UsageRefusal> {
   const { paths, flags, language, terminal, style } = call;
-  if (paths.length === 0) return refuse(message(cliMessages.noPaths, { command: 'demo' }));
-  const today = readTodayFlag(call) ?? terminal.today();
-  if (isRefusal(today)) return today;
-  const input = await readForAnswer(call);
+  const input = await readInput(call);
   if (isRefusal(input)) return input;
+  const { today } = input.options;
   const excludedFolder = flags.text('without');
   const isIncluded = ({ path }: InputFile) =>
     excludedFolder === undefined || !path.startsWith(posix.join(excludedFolder, '/'));
@@ -78,7 +75,7 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
     ? undefined
     : tableOf([...files, ...input.unopened.filter(isIncluded)], today, call);
   terminal.out(tourResult?.text ?? table?.text ?? '');
-  if (htmlPath === undefined) return exitCode.clean;
+  if (htmlPath === undefined) return {};
   // The report shows the command line that made it.
   const command = commandLine([
     'demo',
@@ -103,7 +100,7 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   terminal.out(
     `\n${render(message(reportWrittenMessage, { path: style.strong(htmlPath), url }), language)}\n`,
   );
-  return exitCode.clean;
+  return {};
 }
 
 /** Returns the overview and its text. Files that have only parts of clusters get a sentence that says so. */

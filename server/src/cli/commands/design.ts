@@ -6,10 +6,17 @@ import { type Design, type DesignResult, recommendedShare } from '#core/model';
 import { designNames, designSummary } from '#core/present';
 import { designPage } from '../../report/design/page';
 import { designRequest } from '../../report/design/request';
-import { type Call, type CliCommand, type Flag, isRefusal, refuse, type UsageRefusal } from '../command';
-import { type ExitCode, exitCode } from '../exit';
+import {
+  type Call,
+  type CliCommand,
+  type Ending,
+  type Flag,
+  isRefusal,
+  refuse,
+  type UsageRefusal,
+} from '../command';
 import { absolutePath } from '../files/location';
-import { readInput } from '../files/read';
+import { readFiles } from '../files/read';
 import { filesIn } from '../files/write-new';
 import { writeFilesAndPage } from '../files/write-report';
 import { allFlag, formatFlag, htmlFlag } from '../flags';
@@ -122,10 +129,11 @@ export const design: CliCommand = {
     clean: tr('a design meets the requirements'),
     findings: tr('no design meets the requirements'),
   },
+  failsOn: () => 'failed',
   run,
 };
 
-async function run(call: Call): Promise<ExitCode | UsageRefusal> {
+async function run(call: Call): Promise<Ending | UsageRefusal> {
   const { paths, flags, language, terminal } = call;
   const [fromPath, outputFolder] = [flags.text('from'), flags.text('output')];
   const horizon = readHorizonFlag(call);
@@ -140,7 +148,7 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   if (flags.has('choose') && outputFolder === undefined && !isRequest)
     return refuse(message(messages.chooseWithoutOutput));
   // Read no dumps: they describe the running cluster, and are not part of the files that are written.
-  const readWithoutDumps = (operands: readonly string[]) => readInput(operands, terminal, undefined, false);
+  const readWithoutDumps = (operands: readonly string[]) => readFiles(operands, terminal, { state: false });
   const [planInput, todayInput] = [
     await readWithoutDumps(paths),
     fromPath === undefined ? undefined : await readWithoutDumps([fromPath]),
@@ -151,7 +159,7 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   const planStats = path === '-' ? undefined : await stat(absolutePath(terminal.cwd, path));
   if (paths.length > 1 || planStats?.isDirectory())
     return refuse(message(messages.onePlan, { paths: paths.join(', ') }));
-  // Refuse an oversized file here, because `readInput` silently truncates an oversized file of unknown kind.
+  // Refuse an oversized file here, because `readFiles` silently truncates an oversized file of unknown kind.
   if (planStats !== undefined && planStats.size > limits.fileLength) {
     const [size, limit] = [Math.ceil(planStats.size / 2 ** 20), limits.fileLength / 2 ** 20];
     return refuse(message(cliMessages.tooLarge, { path, size, limit }));
@@ -214,7 +222,7 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
     printWarnings(result, call);
     terminal.out(designRequest(chosen, result, language));
   } else printer.finish(result);
-  return result.ok ? exitCode.clean : exitCode.findings;
+  return { mark: result.outcome.status, fails: !result.ok };
 }
 
 /** Returns the index of the design with this name, or −1. A design that has two names is listed only under the first. */

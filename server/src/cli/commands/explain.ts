@@ -5,8 +5,7 @@ import { describePlanKey, listPlanKeys, settingsNamed, similarPlanKeys, similarS
 import { resourceNames, toJson } from '#core/model';
 import { documentedRules, findDocumentedRule } from '#core/rules';
 import { rulePageOf } from '../../rule-pages/page-of';
-import { type Call, type CliCommand, refuse, type UsageRefusal } from '../command';
-import { type ExitCode, exitCode } from '../exit';
+import { type Call, type CliCommand, type Ending, refuse, type UsageRefusal } from '../command';
 import { formatFlag } from '../flags';
 import { cliMessages } from '../messages';
 import { markdownText } from '../output/markdown-text';
@@ -44,7 +43,7 @@ export const explain: CliCommand = {
   run,
 };
 
-async function run(call: Call): Promise<ExitCode | UsageRefusal> {
+async function run(call: Call): Promise<Ending | UsageRefusal> {
   const { paths, flags, language, terminal, style } = call;
   const asJson = flags.text('format') === 'json';
   const term = pageOfTerm(paths.join(' '), call);
@@ -57,13 +56,13 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
         ? explainJson({ rules: documentedRules.map((rule) => ruleAsJson(rule, call)) })
         : ruleTable(call),
     );
-    return exitCode.clean;
+    return {};
   }
   const rule = findDocumentedRule(code.toLowerCase());
   if (rule === undefined) return explainKey(code, call);
   const markdown = printPage(rulePageOf(rule, language), language);
   terminal.out(asJson ? explainJson({ ...ruleAsJson(rule, call), markdown }) : markdownText(markdown, style));
-  return exitCode.clean;
+  return {};
 }
 
 /** The rule or the key that explains each cause of an order that is no hardware. */
@@ -82,20 +81,20 @@ function pageOfTerm(term: string, { language }: Call): string | undefined {
 }
 
 /** Describes a key of the plan file. The word `plan` lists all keys. */
-function explainKey(key: string, call: Call): ExitCode | UsageRefusal {
+function explainKey(key: string, call: Call): Ending | UsageRefusal {
   const { flags, language, terminal, style } = call;
   const help = describePlanKey(key, language);
   if (help === undefined && key !== 'plan') return explainSetting(key, call);
   if (flags.text('format') === 'json') terminal.out(explainJson(help ?? { keys: listPlanKeys(language) }));
   else terminal.out(help ? keyText(help, style, language) : planHelp(style, language));
-  return exitCode.clean;
+  return {};
 }
 
 /** The end of a key such as `enable` fits too many settings to print them all. */
 const maxSettings = 6;
 
 /** Describes a setting for each server that has it, and a system variable or a field of that name. */
-function explainSetting(key: string, { flags, language, terminal, style }: Call): ExitCode | UsageRefusal {
+function explainSetting(key: string, { flags, language, terminal, style }: Call): Ending | UsageRefusal {
   const settings = settingsNamed(key);
   const others = [variableNamed(key, newestLts) ?? [], fieldsNamed(key)].flat();
   // A word such as `memory` ends several keys of the plan file, which are the likelier meaning.
@@ -110,7 +109,7 @@ function explainSetting(key: string, { flags, language, terminal, style }: Call)
       ? explainJson(settingsAsJson({ settings, others }, language))
       : settingsText({ settings, others }, style, language),
   );
-  return exitCode.clean;
+  return {};
 }
 
 function ruleAsJson({ code, severity, title }: Described, { language }: Call) {

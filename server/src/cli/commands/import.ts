@@ -3,8 +3,7 @@ import { updateImport } from '#core/commands';
 import { importFiles } from '#core/generate';
 import { dateOrders } from '#core/input';
 import { importSummary } from '#core/present';
-import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
-import { type ExitCode, exitCode } from '../exit';
+import { type Call, type CliCommand, type Ending, isRefusal, refuse, type UsageRefusal } from '../command';
 import { readNamedFiles } from '../files/read-named';
 import { pathIn } from '../files/spelling';
 import { readFolder, writeFolder } from '../files/update-folder';
@@ -80,10 +79,11 @@ export const importCluster: CliCommand = {
   exits: {
     clean: tr('all was understood'),
   },
+  failsOn: () => 'never',
   run,
 };
 
-async function run(call: Call): Promise<ExitCode | UsageRefusal> {
+async function run(call: Call): Promise<Ending | UsageRefusal> {
   const { paths, flags, language, terminal } = call;
   const today = readTodayFlag(call) ?? terminal.today();
   if (isRefusal(today)) return today;
@@ -121,5 +121,5 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
     terminal.err(`${render(message(cliMessages.written, { path }), language)}\n`);
   const result = { ...imported.result, files: newFiles.map(({ path }) => path) };
   printAnswer(call, result, () => importSummary(result, language, outputFolder !== undefined));
-  return exitCode.clean;
+  return { mark: result.outcome.status };
 }

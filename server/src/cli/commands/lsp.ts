@@ -2,7 +2,6 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { tr } from '#core/base';
 import type { CliCommand } from '../command';
-import { exitCode } from '../exit';
 
 /** `regionwise lsp --stdio` starts the language server, which is a separate bundle. */
 export const lsp: CliCommand = {
@@ -32,6 +31,6 @@ export const lsp: CliCommand = {
     // the command line arguments, so they must include `--stdio`.
     if (!process.argv.includes('--stdio')) process.argv.push('--stdio');
     createRequire(__filename)(join(__dirname, '../server/bin/server.cjs'));
-    return exitCode.clean;
+    return {};
   },
 };

@@ -1,15 +1,12 @@
 import { message, render, tr } from '#core/base';
 import { maintenance as planMaintenance } from '#core/index';
 import { maintenanceSummary } from '#core/present';
-import { readClusterVersionFlag } from '../cluster-version';
-import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
-import { type ExitCode, exitCode } from '../exit';
-import { readWithState } from '../files/state-input';
-import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
+import { type Call, type CliCommand, type Ending, isRefusal, refuse, type UsageRefusal } from '../command';
+import { formatFlag } from '../flags';
+import { inputFlags, readInput } from '../input';
 import { pdFlags } from '../live/flags';
 import { printAnswer } from '../output/print-answer';
 import { readDurationFlag } from '../time-flag';
-import { setFlag } from '../workload-flags';
 
 const noTime = tr('--for must be longer than 0, such as 45min');
 
@@ -56,38 +53,29 @@ export const maintenance: CliCommand = {
     },
     { name: 'all', type: 'switch', about: tr('show the whole answer, with the commands of each wave') },
     formatFlag('text', 'json', 'markdown'),
-    clusterFlag,
-    clusterNameFlag,
-    setFlag,
-    stateFlag,
+    ...inputFlags,
     ...pdFlags,
-    clusterVersionFlag,
   ],
   exits: {
     clean: tr('the named parts may stop together, or every machine is in a safe wave'),
     findings: tr('that is unsafe, or the files do not show whether it is safe'),
   },
+  failsOn: () => 'unknown',
   run,
 };
 
-async function run(call: Call): Promise<ExitCode | UsageRefusal> {
+async function run(call: Call): Promise<Ending | UsageRefusal> {
   const { flags, language } = call;
-  const versionOption = readClusterVersionFlag(flags);
-  if (isRefusal(versionOption)) return versionOption;
   const forMs = readDurationFlag(call, 'for');
   if (isRefusal(forMs)) return forMs;
   if (forMs === 0) return refuse(message(noTime));
-  const input = await readWithState(call, 'maintenance');
+  const input = await readInput(call);
   if (isRefusal(input)) return input;
   const answer = planMaintenance(input.files, {
-    language,
     stop: flags.has('stop') ? flags.all('stop') : undefined,
     forMs,
     down: flags.all('down'),
-    cluster: flags.text('cluster'),
-    clusterName: flags.text('cluster-name'),
-    set: flags.all('set'),
-    ...versionOption,
+    ...input.options,
   });
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer;
@@ -96,6 +84,5 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   printAnswer(call, warnings.length === 0 ? result : { ...result, warnings }, (_, options) =>
     maintenanceSummary(result, options),
   );
-  const { status } = result.outcome;
-  return status === 'ok' || status === 'warning' ? exitCode.clean : exitCode.findings;
+  return { mark: result.outcome.status };
 }

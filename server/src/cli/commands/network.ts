@@ -1,15 +1,10 @@
-import { message, tr } from '#core/base';
+import { tr } from '#core/base';
 import { network as networkAnswer } from '#core/index';
 import { networkSummary } from '#core/present';
-import { readClusterVersionFlag } from '../cluster-version';
-import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
-import { type ExitCode, exitCode } from '../exit';
-import { readForAnswer } from '../files/input';
-import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
-import { cliMessages } from '../messages';
+import { type Call, type CliCommand, type Ending, isRefusal, refuse, type UsageRefusal } from '../command';
+import { formatFlag } from '../flags';
+import { inputFlags, readInput } from '../input';
 import { printAnswer } from '../output/print-answer';
-import { readTodayFlag, todayFlag } from '../time-flag';
-import { setFlag } from '../workload-flags';
 
 /** `regionwise network` shows what each site waits for, and where the leaders belong. */
 export const network: CliCommand = {
@@ -32,10 +27,7 @@ export const network: CliCommand = {
   ],
   flags: [
     formatFlag('text', 'json', 'markdown'),
-    clusterFlag,
-    clusterNameFlag,
-    setFlag,
-    todayFlag,
+    ...inputFlags,
     {
       name: 'all',
       type: 'switch',
@@ -48,32 +40,21 @@ export const network: CliCommand = {
       placeholder: 'DOMAIN',
       about: tr('what has failed already, with no replica rebuilt yet, such as zone=z2; can be repeated'),
     },
-    stateFlag,
-    clusterVersionFlag,
   ],
   exits: { clean: tr('the answer was printed, whatever its mark') },
+  failsOn: () => 'never',
   run,
 };
 
-async function run(call: Call): Promise<ExitCode | UsageRefusal> {
-  const { flags, language } = call;
-  const versionOption = readClusterVersionFlag(flags);
-  if (isRefusal(versionOption)) return versionOption;
-  const today = readTodayFlag(call);
-  if (isRefusal(today)) return today;
-  if (call.paths.length === 0) return refuse(message(cliMessages.noPaths, { command: 'network' }));
-  const input = await readForAnswer(call);
+async function run(call: Call): Promise<Ending | UsageRefusal> {
+  const { flags } = call;
+  const input = await readInput(call);
   if (isRefusal(input)) return input;
   const answer = networkAnswer(input.files, {
-    language,
     down: flags.all('down'),
-    cluster: flags.text('cluster'),
-    clusterName: flags.text('cluster-name'),
-    set: flags.all('set'),
-    today,
-    ...versionOption,
+    ...input.options,
   });
   if (!answer.ok) return refuse(answer.problem);
   printAnswer(call, answer.result, networkSummary);
-  return exitCode.clean;
+  return { mark: answer.result.outcome.status };
 }

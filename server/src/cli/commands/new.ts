@@ -13,13 +13,13 @@ import { poolLines } from '#core/present';
 import {
   type Call,
   type CliCommand,
+  type Ending,
   type Flag,
   type FlagValues,
   isRefusal,
   refuse,
   type UsageRefusal,
 } from '../command';
-import { type ExitCode, exitCode } from '../exit';
 import { pathIn } from '../files/spelling';
 import { writeNewFiles } from '../files/write-new';
 import { formatFlag } from '../flags';
@@ -104,10 +104,11 @@ export const newCluster: CliCommand = {
     formatFlag('text', 'json'),
   ],
   exits: { clean: tr('the topology was written') },
+  failsOn: () => 'never',
   run,
 };
 
-async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode | UsageRefusal> {
+async function run({ paths, flags, language, terminal }: Call): Promise<Ending | UsageRefusal> {
   const [path] = paths;
   if (path !== undefined) return refuse(message(cliMessages.newWithPath, { path }));
   const output = flags.text('output') ?? '-';
@@ -126,7 +127,7 @@ async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode
     terminal.printFileText(
       isJson ? toJson({ schema: 'regionwise/new/1', files: newFiles, pools }) : newFiles[0].text,
     );
-    return exitCode.clean;
+    return { mark: outcome?.status };
   }
   const files = newFiles.map(({ name, text }) => ({ path: pathIn(dirname(output), name), text }));
   const problem = await writeNewFiles(files, terminal.cwd);
@@ -134,7 +135,7 @@ async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode
   terminal.out(verdict);
   for (const { path } of files) terminal.out(`${render(message(cliMessages.written, { path }), language)}\n`);
   for (const line of poolLines(pools ?? [], language, screen.columns)) terminal.out(`${line}\n`);
-  return exitCode.clean;
+  return { mark: outcome?.status };
 }
 
 /** Returns the new files, with a verdict if they are a design. A question without a flag gets its suggested answer. */

@@ -4,17 +4,15 @@ import { overviewFor } from '#core/commands';
 import { toJson } from '#core/model';
 import { allClustersSummary, oneClusterSummary, summaryMarkdown } from '#core/present';
 import { withSlashes } from '#core/workspace';
-import { readClusterVersionFlag } from '../cluster-version';
-import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
-import { type ExitCode, exitCode } from '../exit';
-import { readForAnswer } from '../files/input';
-import { allFlag, clusterFlag, clusterVersionFlag, formatFlag, htmlFlag } from '../flags';
+import { type Call, type CliCommand, type Ending, isRefusal, refuse, type UsageRefusal } from '../command';
+import { allFlag, clusterFlag, formatFlag, htmlFlag } from '../flags';
+import { worstMark } from '../gate';
+import { overridingFlags, readInput } from '../input';
 import { writeOverviewPage } from '../output/overview-page';
 import { inputFlagsOf } from '../output/print-answer';
 import { summaryText } from '../output/summary-text';
 import { printWarnings } from '../output/warnings';
 import { ProgressLine } from '../progress';
-import { readTodayFlag, todayFlag } from '../time-flag';
 
 /** With more files than this, memory matters more than the time for collecting garbage. */
 const manyFiles = 100;
@@ -32,39 +30,20 @@ export const overview: CliCommand = {
       about: tr('a summary for a job in CI'),
     },
   ],
-  flags: [
-    formatFlag('text', 'json', 'markdown'),
-    htmlFlag,
-    clusterFlag,
-    todayFlag,
-    {
-      name: 'fail-on',
-      type: 'text',
-      values: ['failed', 'warning', 'never'],
-      placeholder: 'MARK',
-      about: tr(
-        'exit with 1 at this mark or a worse one: failed, or warning, which includes unknown; or never (default)',
-      ),
-    },
-    allFlag,
-    clusterVersionFlag,
-  ],
+  flags: [formatFlag('text', 'json', 'markdown'), htmlFlag, clusterFlag, ...overridingFlags, allFlag],
   exits: {
     clean: tr('success'),
     findings: tr('a cluster has the mark of --fail-on, or a worse one'),
   },
+  failsOn: () => 'never',
   run,
 };
 
-async function run(call: Call): Promise<ExitCode | UsageRefusal> {
+async function run(call: Call): Promise<Ending | UsageRefusal> {
   const { flags, language, terminal } = call;
-  const versionOption = readClusterVersionFlag(flags);
-  if (isRefusal(versionOption)) return versionOption;
-  const today = readTodayFlag(call) ?? terminal.today();
-  if (isRefusal(today)) return today;
   const paths = call.paths.length > 0 ? call.paths : ['.'];
   const skipped: Message[] = [];
-  const input = await readForAnswer({
+  const input = await readInput({
     ...call,
     paths,
     reportSkippedInput: (error) => void skipped.push(error),
@@ -77,12 +56,9 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   const answer = overviewFor(
     [...input.files, ...input.unopened],
     {
-      language,
-      today,
+      ...input.options,
       keepsFigures: !flags.has('today'),
-      cluster: flags.text('cluster'),
       onStep: (done) => progress.report(done),
-      ...versionOption,
     },
     { showsOnly: format !== 'json', workingFolder: withSlashes(terminal.cwd) },
   );
@@ -96,7 +72,7 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   printWarnings(result, call);
   if (format === 'json') terminal.out(toJson(result));
   else {
-    const options = { language, flags: inputFlagsOf(flags, ['today', 'cluster-version']) };
+    const options = { language, flags: inputFlagsOf(flags, ['state', 'set', 'today', 'cluster-version']) };
     const summary = only ? oneClusterSummary(result, only, options) : allClustersSummary(result, options);
     terminal.out(
       format === 'markdown'
@@ -104,10 +80,8 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
         : summaryText(summary, { ...call, all: flags.has('all') }),
     );
   }
-  const problem = await writeOverviewPage(result, input.files, { today, ...versionOption }, call);
+  const problem = await writeOverviewPage(result, input, call);
   if (problem !== undefined) return refuse(problem);
-  const { status } = result.outcome;
-  const failOn = flags.text('fail-on');
-  const fails = failOn === 'warning' ? status !== 'ok' : status === failOn;
-  return fails ? exitCode.findings : exitCode.clean;
+  // The headline puts a known problem before an open question, but a gate must see both.
+  return { mark: worstMark([result, ...result.clusters].map(({ outcome }) => outcome.status)) };
 }

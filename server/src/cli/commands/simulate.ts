@@ -1,38 +1,25 @@
 import { pathToFileURL } from 'node:url';
 import { message, render, type Template, tr, translate, withFields } from '#core/base';
 import { analyse, scenarioIn } from '#core/check';
-import { report, withPasted, withSetKeys } from '#core/commands';
+import { answerWith, report } from '#core/commands';
 import { type Outcome, simulate as simulateFiles } from '#core/index';
-import type { SimulateResult } from '#core/model';
+import { markOf, type SimulateResult } from '#core/model';
 import { simulateSummary } from '#core/present';
 import { failureWords } from '#core/simulator';
-import type { InputFile } from '#core/workspace';
 import { version } from '../../version';
-import { readClusterVersionFlag } from '../cluster-version';
-import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
+import { type Call, type CliCommand, type Ending, isRefusal, refuse, type UsageRefusal } from '../command';
 import { commandLine } from '../command-line';
-import { type ExitCode, exitCode } from '../exit';
-import { readForAnswer } from '../files/input';
 import { absolutePath } from '../files/location';
 import type { InputSet } from '../files/read';
 import { writeReport } from '../files/write-report';
-import {
-  allFlag,
-  clusterFlag,
-  clusterNameFlag,
-  clusterVersionFlag,
-  formatFlag,
-  htmlFlag,
-  stateFlag,
-} from '../flags';
-import { cliMessages } from '../messages';
+import { allFlag, formatFlag, htmlFlag } from '../flags';
+import { type Input, inputFlags, readInput } from '../input';
 import { reportTitle, reportWrittenMessage } from '../output/messages';
 import { AnswerPrinter, inputFlagsOf } from '../output/print-answer';
 import { regionSections } from '../output/region-sections';
 import { regionsText } from '../output/regions-text';
 import { ProgressLine } from '../progress';
-import { readDurationFlag, readTodayFlag, todayFlag } from '../time-flag';
-import { setFlag } from '../workload-flags';
+import { readDurationFlag } from '../time-flag';
 
 const messages = {
   noFailure: tr(
@@ -119,12 +106,7 @@ export const simulate: CliCommand = {
     },
     { name: 'regions', type: 'switch', about: tr('show one example Region for each fate, with its story') },
     allFlag,
-    clusterFlag,
-    clusterNameFlag,
-    setFlag,
-    todayFlag,
-    stateFlag,
-    clusterVersionFlag,
+    ...inputFlags,
     formatFlag('text', 'json', 'markdown'),
     htmlFlag,
   ],
@@ -134,6 +116,7 @@ export const simulate: CliCommand = {
       'service does not return by itself, writes are refused, an operation does not finish, or an objective or expectation is missed',
     ),
   },
+  failsOn: () => 'never',
   run,
 };
 
@@ -141,14 +124,13 @@ function timeFlag(name: string, about: Template) {
   return { name, type: 'text', placeholder: 'TIME', about } as const;
 }
 
-async function run(call: Call): Promise<ExitCode | UsageRefusal> {
+async function run(call: Call): Promise<Ending | UsageRefusal> {
   const { flags } = call;
   const scenario = flags.text('scenario');
   const paths = scenario === undefined ? call.paths : [...call.paths, scenario];
-  if (paths.length === 0) return refuse(message(cliMessages.noPaths, { command: 'simulate' }));
   const times = readTimes(call);
   if (isRefusal(times)) return times;
-  const input = await readForAnswer({ ...call, paths });
+  const input = await readInput({ ...call, paths });
   if (isRefusal(input)) return input;
   const addsRegions = flags.has('regions') && flags.text('format') === 'markdown';
   const printer = new AnswerPrinter<SimulateResult>(call, (result, options) => {
@@ -168,8 +150,14 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   printer.finish(flags.has('regions') ? result : withFields(result, { examples: undefined }));
   const htmlPath = flags.text('html');
   const refusal =
-    htmlPath === undefined ? undefined : await writeSimulationReport(call, input.files, result, htmlPath);
-  return refusal ?? (result.verdict.ok ? exitCode.clean : exitCode.findings);
+    htmlPath === undefined ? undefined : await writeSimulationReport(call, input, result, htmlPath);
+  // An outage that the user asked for, and that ends by itself, has the mark ✕ but fails no objective.
+  return (
+    refusal ?? {
+      mark: result.outcome.status,
+      fails: !result.verdict.ok || markOf(result, 'files') === 'failed',
+    }
+  );
 }
 
 /**
@@ -178,33 +166,24 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
  */
 function runSimulation(
   call: Call,
-  input: InputSet,
+  input: Input,
   times: TimeFlagsMs,
   printer: AnswerPrinter<SimulateResult>,
 ): Outcome<SimulateResult> | UsageRefusal {
-  const { flags, language, terminal } = call;
+  const { flags, terminal } = call;
   const progress = new ProgressLine('simulate', terminal);
-  const versionOption = readClusterVersionFlag(flags);
-  if (isRefusal(versionOption)) return versionOption;
-  const today = readTodayFlag(call);
-  if (isRefusal(today)) return today;
   const failedDomains = flags.text('fail');
   const options = {
     onStep: (fractionDone?: number, preview?: SimulateResult) =>
       preview === undefined ? progress.report(fractionDone) : printer.preview(preview),
-    language,
     seed: flags.number('seed'),
     // `--until` counts from time 0, but `untilMs` counts from the start of the failure, so subtract `--at`.
     untilMs: times.until === undefined ? undefined : Math.max(0, times.until - (times.at ?? 0)),
-    cluster: flags.text('cluster'),
     writes: flags.has('writes'),
     // The saved page always has the table.
     regions: flags.has('regions') || flags.text('html') !== undefined,
     pdLeader: flags.text('pd-leader'),
-    clusterName: flags.text('cluster-name'),
-    set: flags.all('set'),
-    today,
-    ...versionOption,
+    ...input.options,
   };
   if (failedDomains !== undefined && flags.text('scenario') === undefined) {
     const how = failureWords.find((word) => word === flags.text('how'));
@@ -254,7 +233,7 @@ function scenariosOf(
  */
 async function writeSimulationReport(
   { paths, flags, language, terminal, style }: Call,
-  files: readonly InputFile[],
+  { files, options: inputOptions }: Input,
   result: SimulateResult,
   htmlPath: string,
 ): Promise<UsageRefusal | undefined> {
@@ -274,29 +253,13 @@ async function writeSimulationReport(
     madeBy: { version, command },
     about: result.path,
   };
-  const cluster = flags.text('cluster');
-  // The report shows the capacity on the day of the simulation.
-  const day = result.expectedOn === undefined ? {} : { today: result.expectedOn };
-  // `withPasted` first converts pasted command output into a topology, if the files have no cluster.
-  const answer = withPasted(files, { language }, (clusterFiles) =>
-    withSetKeys(
-      clusterFiles,
-      { language, ...day, cluster: result.path, set: flags.all('set') },
-      (edited) => ({
-        ok: true,
-        result: report(
-          analyse(edited, {
-            language,
-            ...day,
-            cluster,
-            keepsScaleOutsApart: false,
-            keepsFoldersApart: false,
-          }),
-          options,
-        ),
-      }),
+  const answer = answerWith(files, 'failures', { ...inputOptions, cluster: result.path }, (opened) => ({
+    ok: true,
+    result: report(
+      analyse(opened, { ...inputOptions, keepsScaleOutsApart: false, keepsFoldersApart: false }),
+      options,
     ),
-  );
+  }));
   if (!answer.ok) return refuse(answer.problem);
   const reportData = answer.result;
   const clusters = reportData.clusters

@@ -11,18 +11,15 @@ import type { SizeResult } from '#core/model';
 import { chosenRemedy, remedyKinds } from '#core/model';
 import { sizeSummary } from '#core/present';
 import { purchaseRequest } from '../../report/purchase-request';
-import { readClusterVersionFlag } from '../cluster-version';
-import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
-import { type ExitCode, exitCode } from '../exit';
-import { readForAnswer } from '../files/input';
-import { readVersion } from '../files/versions';
+import { type Call, type CliCommand, type Ending, isRefusal, refuse, type UsageRefusal } from '../command';
+import { readFiles } from '../files/read';
 import { allFlag, clusterFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
-import { cliMessages } from '../messages';
+import { readInput, whole } from '../input';
 import { derivationText } from '../output/derivation-text';
 import { printAnswer } from '../output/print-answer';
 import { printWarnings } from '../output/warnings';
 import { outcomeLine } from '../text/outcome';
-import { horizonFlag, readHorizonFlag, readTodayFlag, todayFlag } from '../time-flag';
+import { horizonFlag, readHorizonFlag, todayFlag } from '../time-flag';
 import { readWorkloadFlags, workloadFlags } from '../workload-flags';
 
 const messages = {
@@ -100,28 +97,19 @@ export const size: CliCommand = {
   exits: {
     clean: tr('success'),
   },
+  failsOn: () => 'never',
   run,
 };
 
-async function run(call: Call): Promise<ExitCode | UsageRefusal> {
+async function run(call: Call): Promise<Ending | UsageRefusal> {
   const { flags, language, terminal } = call;
-  const versionOption = readClusterVersionFlag(flags);
-  if (isRefusal(versionOption)) return versionOption;
-  if (call.paths.length === 0) return refuse(message(cliMessages.noPaths, { command: 'size' }));
   const horizon = readHorizonFlag(call);
   if (isRefusal(horizon)) return horizon;
-  const today = readTodayFlag(call) ?? terminal.today();
-  if (isRefusal(today)) return today;
-  const input = await readForAnswer(call);
+  const input = await readInput(call);
   if (isRefusal(input)) return input;
-  const options = {
-    language,
-    today,
-    ...versionOption,
-    horizon,
-    cluster: flags.text('cluster'),
-    flags: readWorkloadFlags(flags),
-  };
+  // The flags of the workload include those of `--set`.
+  const { set: _, ...shared } = input.options;
+  const options = { ...shared, horizon, flags: readWorkloadFlags(flags) };
   const isSummary = (flags.text('format') ?? 'text') === 'text' && !flags.has('explain');
   // A figure is a named number of the sizing result, such as `storage.provisioned`.
   const figureName = flags.text('explain');
@@ -140,6 +128,7 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   });
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer;
+  const ending = { mark: result.outcome.status };
   if (isRequest) {
     const deployed = await readDeployed(call);
     if (isRefusal(deployed)) return deployed;
@@ -156,7 +145,7 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
     printWarnings(result, call);
     const metGoal = opened.ok ? metGoalOf(pending?.today ?? opened.result, language) : undefined;
     terminal.out(purchaseRequest(pending?.size ?? result, language, pending?.remedy ?? kind, metGoal));
-    return exitCode.clean;
+    return ending;
   }
   if (figureName !== undefined) {
     printWarnings(result, call);
@@ -170,12 +159,12 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
         call,
       );
     terminal.out(derivationText(figures, call));
-    return exitCode.clean;
+    return ending;
   }
   const isBrief = flags.has('brief') && !isSummary;
   const printed = flags.text('format') === 'json' ? withEventKeys(result) : result;
   printAnswer(call, isBrief ? withFields(printed, { figures: [] }) : printed, sizeSummary);
-  return exitCode.clean;
+  return ending;
 }
 
 /** Gives each purchase the key `event` for the JSON, with null for none. The library's released type has no null there. */
@@ -190,7 +179,8 @@ function withEventKeys(result: SizeResult): SizeResult {
 /** Reads the version that `--deployed` names. Without the flag, reads the last commit of the first path, if git has one. */
 async function readDeployed(call: Call): Promise<DeployedVersion | UsageRefusal | undefined> {
   const named = call.flags.text('deployed');
-  const files = await readVersion(named ?? `HEAD:${call.paths[0]}`, call);
+  const state = call.flags.has('state') ? false : undefined;
+  const files = whole(await readFiles([named ?? `HEAD:${call.paths[0]}`], call.terminal, { state }));
   if (isRefusal(files)) return named === undefined ? undefined : files;
   const opened =
     named === undefined

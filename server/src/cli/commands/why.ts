@@ -1,15 +1,11 @@
 import { render, tr } from '#core/base';
 import { why as answerWhy } from '#core/index';
 import { whySummary } from '#core/present';
-import { readClusterVersionFlag } from '../cluster-version';
-import { type Call, type CliCommand, isRefusal, refuse, type UsageRefusal } from '../command';
-import { type ExitCode, exitCode } from '../exit';
-import { readWithState } from '../files/state-input';
-import { allFlag, clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
+import { type Call, type CliCommand, type Ending, isRefusal, refuse, type UsageRefusal } from '../command';
+import { allFlag, formatFlag } from '../flags';
+import { inputFlags, readInput } from '../input';
 import { pdFlags } from '../live/flags';
 import { printAnswer } from '../output/print-answer';
-import { readTodayFlag, todayFlag } from '../time-flag';
-import { setFlag } from '../workload-flags';
 
 /** `regionwise why` explains what PD does with a store or a Region, or why PD does nothing. */
 export const why: CliCommand = {
@@ -70,40 +66,27 @@ export const why: CliCommand = {
       ),
     },
     allFlag,
-    clusterFlag,
-    clusterNameFlag,
-    setFlag,
-    todayFlag,
-    stateFlag,
+    ...inputFlags,
     ...pdFlags,
-    clusterVersionFlag,
     formatFlag('text', 'json', 'markdown'),
   ],
   exits: {
     clean: tr('PD can place every replica of the Regions in question'),
-    findings: tr('something is stuck'),
+    findings: tr('something is stuck, or the answer has the mark ✕'),
   },
+  failsOn: () => 'failed',
   run,
 };
 
-async function run(call: Call): Promise<ExitCode | UsageRefusal> {
+async function run(call: Call): Promise<Ending | UsageRefusal> {
   const { flags, language } = call;
-  const versionOption = readClusterVersionFlag(flags);
-  if (isRefusal(versionOption)) return versionOption;
-  const today = readTodayFlag(call);
-  if (isRefusal(today)) return today;
-  const input = await readWithState(call, 'why');
+  const input = await readInput(call);
   if (isRefusal(input)) return input;
   const answer = answerWhy(input.files, {
-    language,
-    clusterName: flags.text('cluster-name'),
-    set: flags.all('set'),
-    today,
-    ...versionOption,
+    ...input.options,
     store: flags.text('store'),
     region: flags.text('region'),
     fail: flags.text('fail'),
-    cluster: flags.text('cluster'),
   });
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer;
@@ -112,5 +95,5 @@ async function run(call: Call): Promise<ExitCode | UsageRefusal> {
   printAnswer(call, warnings.length === 0 ? result : { ...result, warnings }, (_, options) =>
     whySummary(result, options),
   );
-  return result.verdict.ok ? exitCode.clean : exitCode.findings;
+  return { mark: result.outcome.status, fails: !result.verdict.ok };
 }

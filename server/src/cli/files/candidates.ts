@@ -11,7 +11,7 @@ import {
   isTemplateName,
   mayBeOurs,
 } from '#core/input';
-import { analyseFile, isKustomizeInput, mayConcernCluster } from '#core/workspace';
+import { analyseFile, isKustomizeInput, mayConcernCluster, planPath } from '#core/workspace';
 import { decode } from '../../files/decode';
 
 /** The number of bytes that are read from the start of a JSON file. That is enough to recognise PD's placement rules. */
@@ -24,15 +24,19 @@ export function isYamlName(path: string): boolean {
 /**
  * Returns true if a file may be about TiDB, without parsing it. YAML that is too large or cannot be opened counts, so
  * that the attempt to read it decides. `other-form` stands for a deployment that we do not read, such as a Compose file.
+ * `names` are those of its folder.
  */
-export async function isCandidateInput(absolutePath: string): Promise<boolean | 'other-form'> {
+export async function isCandidateInput(
+  absolutePath: string,
+  names: ReadonlySet<string>,
+): Promise<boolean | 'other-form'> {
   const name = basename(absolutePath);
   if (/\.toml$/i.test(name)) return mayBeOurs(name, '') || isNamedAfterServer(name);
   const isYaml = isYamlName(name);
   const isInventory = /\.ini$|^(?:hosts|inventory)$/i.test(name);
   if (!isYaml && !isInventory && !isTemplateName(name) && !/\.(?:json|sql)$/i.test(name)) return false;
-  // An empty or broken file of this name is a failed export, which its owner should hear of.
-  if (/^topology\.ya?ml$/i.test(name)) return true;
+  // An empty or broken file of this name, or with a plan file, is a failed export, which its owner should hear of.
+  if (/^topology\.ya?ml$/i.test(name) || (isYaml && names.has(planPath(name)))) return true;
   try {
     // For thousands of small files, synchronous calls take a fraction of the time.
     if (statSync(absolutePath).size > limits.fileLength) return isYaml;

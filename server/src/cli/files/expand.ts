@@ -57,12 +57,13 @@ async function walk(
   entries: readonly FolderEntry[],
   expansion: OperandExpansion,
 ): Promise<void> {
+  const names = new Set(entries.map(({ name }) => name));
   for (const { name, isFolder, isBrokenLink } of entries) {
     const path = join(folder, name);
     if (isBrokenLink) {
       if (isYamlName(name)) expansion.brokenLinks.push(path);
     } else if (!isFolder) {
-      const isCandidate = await isCandidateInput(path);
+      const isCandidate = await isCandidateInput(path, names);
       if (isCandidate === 'other-form') expansion.otherForm ??= path;
       else if (isCandidate) expansion.files.push(path);
       else if (isYamlName(name)) expansion.hasUnrelatedYaml = true;

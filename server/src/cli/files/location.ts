@@ -4,7 +4,7 @@
  */
 
 import { lstatSync, readlinkSync } from 'node:fs';
-import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
+import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 
 /** The maximum number of symbolic links to follow, as in Linux. */
 const maxLinks = 40;
@@ -25,6 +25,12 @@ export function realPath(absolute: string): string {
 /** Returns the path of a file in its real folder. If the file itself is a link, it keeps its name and its neighbours. */
 export function inRealFolder(absolute: string): string {
   return join(realPath(dirname(absolute)), basename(absolute));
+}
+
+/** Returns a path relative to `cwd`, with forward slashes. An absolute operand outside `cwd` stays absolute. */
+export function displayPath(absolute: string, cwd: string, isOperandAbsolute: boolean): string {
+  const path = relative(cwd, absolute);
+  return (isOperandAbsolute && path.startsWith('..') ? absolute : path).replaceAll('\\', '/');
 }
 
 function walk(folder: string, path: string, followsAll: boolean, budget: { linksLeft: number }): string {

@@ -3,17 +3,17 @@
  * as plans and dumps), and the settings files (`.regionwise.yaml`) that apply to them.
  */
 
+import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
-import { basename, dirname, isAbsolute, join, relative } from 'node:path';
+import { dirname, isAbsolute, join } from 'node:path';
 import { limits, type Message, message } from '#core/base';
-import { looksPasted } from '#core/input';
+import { kindByName, looksPasted } from '#core/input';
 import {
   analyseFile,
   type Governed,
   type InputFile,
   isDumpName,
   isFoundList,
-  isKubectlName,
   isPlanName,
 } from '#core/workspace';
 import { decode, decodeText } from '../../files/decode';
@@ -25,10 +25,12 @@ import type { Terminal } from '../terminal';
 import { inputTooLongMessage, readAtMost, readStream } from './bounded';
 import { hasLateTopology, isYamlName, readFirstBytes } from './candidates';
 import { expandOperand, unreadableMessage } from './expand';
-import { absolutePath, inRealFolder, realPath } from './location';
+import { absolutePath, displayPath, inRealFolder, realPath } from './location';
 import { type LocatedFile, RelatedFileLoader } from './related-files';
+import { parseRevisionOperand, type RevisionOperand, withRevision } from './revision';
 import { SettingsLookup } from './settings';
 import { withListedSpelling } from './spelling';
+import { readDump, readStateFiles, stateFoldersAmong } from './state';
 
 const mebibyte = 1024 * 1024;
 
@@ -51,30 +53,96 @@ export interface InputSet {
   readonly folderErrors: readonly Message[];
   /** The YAML files in those folders that cannot be opened, each with the cause. They are not among `files`. */
   readonly unopened: readonly InputFile[];
+  /** True if an operand is a folder. */
+  readonly hasFolder?: true;
   /** The display path of standard input, if it was read. */
   readonly stdinPath?: string;
 }
 
 /** The name of standard input if `--stdin-filename` is not given. */
-const defaultStdinName = '<stdin>';
+export const defaultStdinName = '<stdin>';
+
+export interface ReadOptions {
+  /** The folder of the saved state, in place of the one beside each cluster. With false, no saved state is read. */
+  readonly state?: string | false | undefined;
+  /** The file whose content standard input has. Its related files are read from the disk. */
+  readonly stdinFilename?: string | undefined;
+}
 
 /**
- * Reads files, folders (recursively) and `-` (standard input), each file once. If `stdinFilename` is given, standard
- * input is treated as that file's content, and its related files are read from disk. If `withDumps` is true, the dumps
- * beside a topology are read too.
+ * Reads files, folders (recursively), `-` (standard input), a folder of saved state, or one `REVISION:PATH`. Each file is
+ * read once, and comes with its related files. This is the only reader of a cluster's files on the command line.
  */
-export async function readInput(
+export async function readFiles(
   paths: readonly string[],
   terminal: Terminal,
-  stdinFilename?: string,
-  withDumps = true,
+  { state, stdinFilename }: ReadOptions = {},
+): Promise<InputSet> {
+  const named = state === undefined ? await stateFoldersAmong(paths, terminal) : [];
+  const folder = named.length === 1 ? named[0] : state;
+  const [first = '', ...others] = paths.filter((path) => named.length !== 1 || path !== folder);
+  const revision = existsSync(absolutePath(terminal.cwd, first)) ? undefined : parseRevisionOperand(first);
+  const sets = [
+    ...(revision ? [await readOld(revision, terminal)] : []),
+    await readOnDisk(
+      revision || first === '' ? others : [first, ...others],
+      terminal,
+      stdinFilename,
+      folder === undefined,
+    ),
+    ...(typeof folder === 'string' ? [await readSaved(folder, terminal)] : []),
+  ];
+  return sets.reduce(joined);
+}
+
+const noFiles: InputSet = {
+  files: [],
+  absolutePaths: new Map(),
+  refusals: [],
+  folderErrors: [],
+  unopened: [],
+};
+
+/** Joins two sets. A file of the second replaces that of the first with the same path. */
+function joined(one: InputSet, other: InputSet): InputSet {
+  const paths = new Set(other.files.map(({ path }) => path));
+  return {
+    ...one,
+    ...other,
+    files: [...one.files.filter(({ path }) => !paths.has(path)), ...other.files],
+    absolutePaths: new Map([...one.absolutePaths, ...other.absolutePaths]),
+    refusals: [...one.refusals, ...other.refusals],
+    folderErrors: [...one.folderErrors, ...other.folderErrors],
+    unopened: [...one.unopened, ...other.unopened],
+  };
+}
+
+/** Old saved state does not describe the running cluster. No fix may write into the copies, so they have no place. */
+async function readOld({ revision, path }: RevisionOperand, terminal: Terminal): Promise<InputSet> {
+  const read = await withRevision(revision, path, terminal.cwd, (operand, cwd) =>
+    readOnDisk([operand], { ...terminal, cwd }, undefined, false),
+  );
+  return 'files' in read ? { ...read, absolutePaths: new Map() } : { ...noFiles, refusals: [read] };
+}
+
+async function readSaved(folder: string, terminal: Terminal): Promise<InputSet> {
+  const { files, refusals } = await readStateFiles(folder, terminal);
+  const absolutePaths = new Map(files.map(({ file, absolute }) => [file.path, absolute]));
+  return { ...noFiles, files: files.map(({ file }) => file), absolutePaths, refusals };
+}
+
+async function readOnDisk(
+  paths: readonly string[],
+  terminal: Terminal,
+  stdinFilename: string | undefined,
+  withDumps: boolean,
 ): Promise<InputSet> {
   const operands = await readOperands(paths, terminal, stdinFilename);
-  const related = await readRelatedFiles(operands.filesByAbsolutePath, withDumps);
+  const related = await readRelatedFiles(operands.filesByAbsolutePath, withDumps, terminal);
   if (!related.hasLeftLink) return withRelatedFiles(operands, related.files, terminal.cwd);
   // The core finds `../base.yaml` by its display path. Behind a linked folder, only real folders give the right one.
   const moved = inRealFolders(operands, terminal.cwd);
-  const { files } = await readRelatedFiles(moved.filesByAbsolutePath, withDumps);
+  const { files } = await readRelatedFiles(moved.filesByAbsolutePath, withDumps, terminal);
   return withRelatedFiles(moved, files, terminal.cwd);
 }
 
@@ -107,6 +175,7 @@ async function readOperands(
   for (const operand of absoluteOperands)
     if ((await stat(operand).catch(() => undefined))?.isFile()) namedFolders.add(dirname(operand));
   let stdinPath: string | undefined;
+  let hasFolder = false;
   for (const path of paths) {
     if (path === '-') {
       if (stdinPath !== undefined) continue;
@@ -133,12 +202,16 @@ async function readOperands(
       refusals.push(expansion);
       continue;
     }
+    hasFolder ||= expansion.isFolder;
     const toDisplayPath = (file: string) => displayPath(file, terminal.cwd, isAbsolute(path));
     for (const file of expansion.files) {
       const identity = inRealFolder(file);
       if (filesByAbsolutePath.has(file) || seenInRealFolder.has(identity)) continue;
       seenInRealFolder.add(identity);
-      const fileOrError = await readInputFile(file, toDisplayPath(file), absoluteOperands.has(file));
+      const fileOrError =
+        absoluteOperands.has(file) && isSavedDump(toDisplayPath(file))
+          ? await readDump(file, toDisplayPath(file), terminal)
+          : await readInputFile(file, toDisplayPath(file), absoluteOperands.has(file));
       const found: Pick<InputFile, 'inFolder' | 'inSubfolder'> = absoluteOperands.has(file)
         ? {}
         : { inFolder: true, ...(!namedFolders.has(dirname(file)) && { inSubfolder: true }) };
@@ -173,7 +246,13 @@ async function readOperands(
   return {
     ...{ files, filesByAbsolutePath, refusals, folderErrors, unopened, roots },
     ...(stdinPath === undefined ? {} : { stdinPath }),
+    ...(hasFolder && { hasFolder }),
   };
+}
+
+/** Returns true for output of pd-ctl in a folder `state`. Rules that the user names there may be edited ones. */
+function isSavedDump(path: string): boolean {
+  return isDumpName(path) && !['rules', undefined].includes(kindByName(path));
 }
 
 /** Returns the same files under the paths that they have in their real folders. */
@@ -216,7 +295,13 @@ async function withRelatedFiles(
     ...relatedFiles.map(({ file }) => file),
   ];
   const lookup = new SettingsLookup([cwd, ...roots]);
-  return { ...operands, ...(await withSettingsFiles(allFiles, absoluteByPath, cwd, lookup)), refusals };
+  const unopened = operands.unopened.filter(({ path }) => !relatedPaths.has(path));
+  return {
+    ...operands,
+    ...(await withSettingsFiles(allFiles, absoluteByPath, cwd, lookup)),
+    refusals,
+    unopened,
+  };
 }
 
 /**
@@ -256,19 +341,21 @@ async function withSettingsFiles(
 async function readRelatedFiles(
   filesByAbsolutePath: ReadonlyMap<string, InputFile | undefined>,
   withDumps: boolean,
+  terminal: Terminal,
 ): Promise<{ readonly files: LocatedFile[]; readonly hasLeftLink: boolean }> {
   // The search of a folder also finds `state/rules.json`. Beside a topology, that is a dump and no file of rules.
   // Likewise, only its manifest makes `pods.json` a list of kubectl.
-  const isOutput = (absolute: string, file: InputFile | undefined) =>
-    file === undefined
-      ? isKubectlName(basename(absolute))
-      : file.inFolder && (isDumpName(file.path) ? withDumps : isFoundList(file.path, file.text));
-  const givenFiles = new Map([...filesByAbsolutePath].filter((entry) => !isOutput(...entry)));
-  const loader = new RelatedFileLoader(givenFiles, withDumps);
+  const isOutput = ({ path, text, inFolder }: InputFile) =>
+    inFolder && (isDumpName(path) ? withDumps : isFoundList(path, text));
+  // The search reads an unreadable file again, so that the record of the cluster beside it can name it.
+  const givenFiles = new Map(
+    [...filesByAbsolutePath].flatMap(([absolute, file]) =>
+      file && !isOutput(file) ? [[absolute, file] as const] : [],
+    ),
+  );
+  const loader = new RelatedFileLoader(givenFiles, withDumps, terminal);
   const relatedFiles: LocatedFile[] = [];
-  for (const [absolute, file] of givenFiles) {
-    if (file !== undefined) relatedFiles.push(...(await loader.loadFor({ file, absolute })));
-  }
+  for (const [absolute, file] of givenFiles) relatedFiles.push(...(await loader.loadFor({ file, absolute })));
   return { files: relatedFiles, hasLeftLink: loader.hasLeftLink };
 }
 
@@ -304,10 +391,4 @@ async function readInputFile(
   } catch (error) {
     return unreadableMessage(path, error);
   }
-}
-
-/** Returns a path relative to `cwd`, with forward slashes. An absolute operand outside `cwd` stays absolute. */
-export function displayPath(absolute: string, cwd: string, isOperandAbsolute: boolean): string {
-  const path = relative(cwd, absolute);
-  return (isOperandAbsolute && path.startsWith('..') ? absolute : path).replaceAll('\\', '/');
 }

@@ -1,7 +1,7 @@
 /** This module loads from the disk what the core's search for neighbours asks for, such as plans and dumps. */
 
 import { readdirSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import { cached, findDirectives, remembered } from '#core/base';
 import { scenarioIn } from '#core/check';
 import { mayBeOurs } from '#core/input';
@@ -11,17 +11,23 @@ import {
   type FileView,
   type InputFile,
   isDumpName,
+  isHistoryName,
+  isInState,
   isPlanName,
   isSameName,
   isScenarioName,
   isWorthReading,
+  mayBeNeighbour,
   neighbourhoodOf,
+  planPath,
   resolvePath,
 } from '#core/workspace';
 import { maxBytesOf, toRelatedFile } from '../../files/input-file';
 import { listedName, nodeDisk } from '../../files/node-disk';
 import { readText } from '../../files/read-text';
+import type { Terminal } from '../terminal';
 import { absolutePath } from './location';
+import { readDump } from './state';
 
 /** A file with its absolute path. */
 export interface LocatedFile {
@@ -45,7 +51,7 @@ const referencesOf = remembered((file: InputFile) => ({
 
 export class RelatedFileLoader implements FileView<Location> {
   /** The files read so far, by absolute path. The value is undefined if a file is missing or could not be read. */
-  private readonly loaded: Map<string, InputFile | undefined>;
+  private readonly files: Map<string, InputFile | undefined>;
   /** The absolute paths of the files that are part of the run. */
   private readonly included: Set<string>;
   private readonly listings = new Map<string, readonly string[]>();
@@ -55,32 +61,36 @@ export class RelatedFileLoader implements FileView<Location> {
 
   /** `givenFiles` has the files of the run by absolute path. `withDumps` is false if `--state` names the dumps. */
   constructor(
-    private readonly givenFiles: ReadonlyMap<string, InputFile | undefined>,
+    private readonly givenFiles: ReadonlyMap<string, InputFile>,
     private readonly withDumps: boolean,
+    private readonly terminal: Terminal,
   ) {
-    this.loaded = new Map(givenFiles);
+    this.files = new Map(givenFiles);
     this.included = new Set(givenFiles.keys());
   }
 
   /** Returns the neighbours of `source` that are not yet part of the run. */
   async loadFor(source: LocatedFile): Promise<LocatedFile[]> {
-    if (!mayBeOurs(source.file.path, source.file.text)) return [];
     const main = { path: source.file.path, absolute: source.absolute };
+    // A file with a plan file of its own is a topology, whatever has become of its text.
+    const hasPlan = () => this.namesBeside(main).includes(planPath(basename(main.absolute)));
+    if (source.file.state || !(mayBeOurs(main.path, source.file.text) || hasPlan())) return [];
     if (!(await this.loadCandidates(main))) return [];
     const isScenario = referencesOf(source.file).scenario !== undefined;
     const related: LocatedFile[] = [];
-    for (const { file: location, link, isAmbiguous } of neighbourhoodOf<Location>(main, this)) {
+    for (const { file: location, link, flags } of neighbourhoodOf<Location>(main, this)) {
       const { path, absolute } = location;
-      const file = this.loaded.get(absolute);
-      if (file === undefined || this.included.has(absolute)) continue;
+      const file = link === 'unsearched' ? { path, text: '' } : this.files.get(absolute);
+      if (
+        file === undefined ||
+        this.included.has(absolute) ||
+        (flags.foundAs === 'output' && !this.withDumps)
+      )
+        continue;
       this.included.add(absolute);
-      const getsFindings = !isScenario && link !== 'listed' && (isPlanName(path) || isScenarioName(path));
-      const flags: Pick<InputFile, 'state' | 'companion' | 'isAmbiguous'> = {
-        ...(link === 'implied' && isDumpName(path) && { state: true }),
-        ...(!getsFindings && { companion: true }),
-        ...(isAmbiguous && { isAmbiguous }),
-      };
-      related.push({ file: { ...file, ...flags }, absolute });
+      const isOwn = link === 'named' || link === 'implied';
+      const getsFindings = !isScenario && isOwn && (isPlanName(path) || isScenarioName(path));
+      related.push({ file: { ...file, ...flags, ...(!getsFindings && { companion: true }) }, absolute });
     }
     // A scenario that is checked along with its topology needs its own neighbours.
     for (const scenario of related.filter(({ file }) => isScenarioName(file.path)))
@@ -91,20 +101,36 @@ export class RelatedFileLoader implements FileView<Location> {
   /** Reads the candidates of a file. Returns false if none of them could add to the run. */
   private async loadCandidates(main: Location): Promise<boolean> {
     const candidates = candidatesFor<Location>(main, this);
-    const unread = candidates.flatMap(({ file }) => (this.loaded.has(file.absolute) ? [] : file));
-    for (const { path, absolute } of unread)
-      this.loaded.set(absolute, toRelatedFile(path, await readText(nodeDisk, absolute, maxBytesOf(path))));
+    const unread = candidates.filter(
+      ({ file, link }) => link !== 'unsearched' && !this.files.has(file.absolute),
+    );
+    for (const { file } of unread) this.files.set(file.absolute, await this.read(file));
     if (unread.length > 0) return this.loadCandidates(main);
     return candidates.some(({ file: { absolute }, link }) => {
-      const file = this.included.has(absolute) ? undefined : this.loaded.get(absolute);
-      return file !== undefined && (link !== 'listed' || isWorthReading(file.path, file.text));
+      if (this.included.has(absolute)) return false;
+      const file = this.files.get(absolute);
+      return (
+        link === 'unsearched' || (file && (link === 'named' || link === 'implied' || mayBeNeighbour(file)))
+      );
     });
+  }
+
+  private async read({ path, absolute }: Location): Promise<InputFile | undefined> {
+    const read = await readText(nodeDisk, absolute, maxBytesOf(path));
+    // Only a dump of Regions can be too large for a string, and is then read in chunks.
+    const long =
+      read && 'bytes' in read && isDumpName(path) ? await readDump(absolute, path, this.terminal) : undefined;
+    return long && 'text' in long ? long : toRelatedFile(path, read);
+  }
+
+  loaded({ absolute }: Location): InputFile | undefined {
+    return this.files.get(absolute);
   }
 
   locate(from: Location, name: string): Location | undefined {
     const folder = dirname(from.absolute);
     return cached(this.locations, `${folder}\0${name}`, () => {
-      if (isDumpName(name) && !this.withDumps) return undefined;
+      if (isInState(name) && !isHistoryName(name) && !this.withDumps) return undefined;
       // Most guessed names do not exist, which the listing tells without an attempt to read them.
       const [first = ''] = name.split('/');
       const names = this.namesBeside(from);
@@ -137,12 +163,12 @@ export class RelatedFileLoader implements FileView<Location> {
   }
 
   referencesOf({ absolute }: Location) {
-    const file = this.loaded.get(absolute);
+    const file = this.files.get(absolute);
     return file && referencesOf(file);
   }
 
   analysed({ absolute }: Location) {
-    const file = this.loaded.get(absolute);
+    const file = this.files.get(absolute);
     const isWanted = file && (this.givenFiles.has(absolute) || isWorthReading(file.path, file.text));
     return isWanted ? analysisOf(file) : undefined;
   }

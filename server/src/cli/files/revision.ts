@@ -5,13 +5,10 @@
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { message, tr } from '#core/base';
+import { type Message, message, tr } from '#core/base';
 import { isFoundList, mayBelong, toReadWith } from '#core/workspace';
 import { decode } from '../../files/decode';
 import { Git } from '../../git';
-import { refuse, type UsageRefusal } from '../command';
-import type { Terminal } from '../terminal';
-import { type InputSet, readInput } from './read';
 
 const notInGit = tr(
   '{operand} is not a file, and git cannot show it: {reason}. Give the old file itself, or REVISION:PATH in a checkout that has this history.',
@@ -21,32 +18,36 @@ const danglingLink = tr(
   '{operand} is a symbolic link to a file that this revision does not have. Give the old file itself.',
 );
 
+export interface RevisionOperand {
+  readonly revision: string;
+  readonly path: string;
+}
+
 /**
  * Splits `REVISION:PATH`, or returns undefined for any other operand. A single letter before the colon is a Windows
  * drive, not a revision. A revision must not begin with `-`, which git would read as an option.
  */
-export function parseRevisionOperand(
-  operand: string,
-): { readonly revision: string; readonly path: string } | undefined {
+export function parseRevisionOperand(operand: string): RevisionOperand | undefined {
   const [, revision, path] = /^([^-:][^:]+|@):(.*)$/.exec(operand) ?? [];
   return revision === undefined || path === undefined ? undefined : { revision, path };
 }
 
 /**
- * Reads a file or a folder at a revision. The path is relative to the current folder, or else to the repository root.
+ * Calls `read` on a file or a folder at a revision. The path is relative to the current folder, or else to the repository root.
  * The files are copied to a temporary folder, so that related files are found as usual. Dumps (`state/`) and kubectl's lists
  * are skipped, because old ones do not describe the running cluster.
  */
-export async function readRevision(
+export async function withRevision<T>(
   revision: string,
   path: string,
-  terminal: Terminal,
-): Promise<InputSet | UsageRefusal> {
-  const git = new Git(terminal.cwd);
+  cwd: string,
+  read: (operand: string, folder: string) => Promise<T>,
+): Promise<T | Message> {
+  const git = new Git(cwd);
   const temporaryFolder = await mkdtemp(join(tmpdir(), 'regionwise-'));
   try {
     const entry = await git.entry(revision, path).catch(() => git.entry(revision, `/${path}`));
-    if (entry.isBrokenLink) return refuse(message(danglingLink, { operand: `${revision}:${path}` }));
+    if (entry.isBrokenLink) return message(danglingLink, { operand: `${revision}:${path}` });
     // Copy only the files that may describe a cluster. If `entry` is a single file, copy it and its related files,
     // which are picked from `entry.files`.
     const filesToCopy = entry.isFolder
@@ -60,10 +61,10 @@ export async function readRevision(
       await mkdir(dirname(join(temporaryFolder, file.path)), { recursive: true });
       await writeFile(join(temporaryFolder, file.path), bytes);
     }
-    return await readInput([`./${entry.path}`], { ...terminal, cwd: temporaryFolder });
+    return await read(`./${entry.path}`, temporaryFolder);
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
-    return refuse(message(notInGit, { operand: `${revision}:${path}`, reason }));
+    return message(notInGit, { operand: `${revision}:${path}`, reason });
   } finally {
     await rm(temporaryFolder, { recursive: true, force: true });
   }

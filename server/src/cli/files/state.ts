@@ -1,17 +1,18 @@
-import { isAbsolute, join } from 'node:path';
+import { basename, isAbsolute, join } from 'node:path';
 import { type Message, message } from '#core/base';
-import { dumpKindByContent, hasKnownOutput, jsonStart, kindByName } from '#core/input';
-import { type InputFile, isDumpName, isHistoryName } from '#core/workspace';
+import { dumpKindByContent, jsonStart, kindByName } from '#core/input';
+import { type InputFile, isKubectlName, isOutput, roleInState } from '#core/workspace';
 import { maxBytesOf, maxDumpBytes, whyUnreadable } from '../../files/input-file';
 import { nodeDisk } from '../../files/node-disk';
 import { errorCodeOrMessage, readText } from '../../files/read-text';
 import { cliMessages } from '../messages';
 import { ProgressLine } from '../progress';
 import type { Terminal } from '../terminal';
+import { isYamlName } from './candidates';
 import { listFolderEntries } from './entries';
-import { absolutePath } from './location';
+import { expandOperand } from './expand';
+import { absolutePath, displayPath } from './location';
 import { LongFile } from './long-file';
-import { displayPath } from './read';
 
 /** The dumps in the folder of `--state`, and the errors for those that cannot be read. */
 export interface StateFiles {
@@ -19,31 +20,29 @@ export interface StateFiles {
   readonly refusals: readonly Message[];
 }
 
-/**
- * Reads the dumps of `--state`: every `*.json` directly in the folder, kubectl's lists, other known output and the
- * history. Each unreadable dump adds an error to `refusals`.
- */
+/** Reads the saved state in a folder, as the folder `state` beside a cluster is read. Each unreadable dump is refused. */
 export async function readStateFiles(folder: string, terminal: Terminal): Promise<StateFiles> {
   const { cwd } = terminal;
   const absoluteFolder = absolutePath(cwd, folder);
-  const namesOrError = await jsonFilesOf(absoluteFolder, folder);
-  if (!Array.isArray(namesOrError)) return { files: [], refusals: [namesOrError] };
+  const names = await namesIn(absoluteFolder, folder);
+  if (!Array.isArray(names)) return { files: [], refusals: [names] };
   const files: { readonly file: InputFile; readonly absolute: string }[] = [];
   const refusals: Message[] = [];
-  for (const name of namesOrError) {
-    const absolute = join(absoluteFolder, name);
+  for (const name of names) {
+    const role = roleInState(name, names);
+    if (role === undefined) continue;
+    const absolute = join(absoluteFolder, name.replace(/\/$/, ''));
     const path = displayPath(absolute, cwd, isAbsolute(folder));
-    if (isHistoryName(`state/${name}`)) {
-      files.push({ file: await readHistory(absolute, path), absolute });
-      continue;
-    }
-    const fileOrError = await readDump(absolute, path, terminal);
-    if (!('text' in fileOrError)) refusals.push(fileOrError);
-    else if (!isLog(name)) files.push({ file: { ...fileOrError, state: true }, absolute });
+    const read =
+      role === 'history' ? await readHistory(absolute, path) : await readDump(absolute, path, terminal);
+    if (!('text' in read)) {
+      if (role === 'dump' || /\.(?:txt|log)$/i.test(name)) refusals.push(read);
+    } else if (role !== 'output') files.push({ file: read, absolute });
     // Other output, such as that of `tiup cluster display`, counts as if the user had named it. Notes do not.
-    else if (hasKnownOutput(fileOrError.text)) files.push({ file: fileOrError, absolute });
+    else if (isOutput(path, read.text)) files.push({ file: { path, text: read.text }, absolute });
   }
-  return { files, refusals };
+  const isEmpty = files.length + refusals.length === 0;
+  return { files, refusals: isEmpty ? [message(cliMessages.emptyState, { path: folder })] : refusals };
 }
 
 async function readHistory(absolute: string, path: string): Promise<InputFile> {
@@ -53,35 +52,31 @@ async function readHistory(absolute: string, path: string): Promise<InputFile> {
   return { path, isKeptHistory: true, companion: true, ...content };
 }
 
-function isLog(name: string): boolean {
-  return /\.(?:txt|log)$/i.test(name) && !isDumpName(`state/${name}`);
+/** Returns the operands that are folders as `collect` writes them: with a dump of the stores, and no cluster in or below them. */
+export async function stateFoldersAmong(paths: readonly string[], { cwd }: Terminal): Promise<string[]> {
+  const isCluster = (path: string) =>
+    isYamlName(path) && !/^\./.test(basename(path)) && !isKubectlName(basename(path));
+  const folders: string[] = [];
+  for (const path of paths.filter((one) => one !== '-')) {
+    const absolute = absolutePath(cwd, path);
+    const names = (await listFolderEntries(absolute).catch(() => [])).map(({ name }) => name);
+    if (
+      !names.some((name) => /\.json$/i.test(name) && kindByName(name) === 'stores') ||
+      names.some(isCluster)
+    )
+      continue;
+    const below = await expandOperand(path, absolute);
+    if (!('files' in below && below.files.some(isCluster))) folders.push(path);
+  }
+  return folders;
 }
 
-/** Returns true for a folder as `collect` writes it: it has a dump of the stores, and no YAML file. */
-export async function isDumpFolder(path: string, { cwd }: Terminal): Promise<boolean> {
-  const entries = await listFolderEntries(absolutePath(cwd, path)).catch(() => []);
-  return (
-    entries.some(({ name }) => /\.json$/i.test(name) && kindByName(name) === 'stores') &&
-    !entries.some(({ name }) => /^[^.].*\.ya?ml$/i.test(name) && !isDumpName(`state/${name}`))
-  );
-}
-
-/**
- * Returns the names of the JSON files in a folder, or an error message. A subfolder named like a dump, such as
- * `stores.json`, is listed too, so that the user is told it cannot be read.
- */
-async function jsonFilesOf(absoluteFolder: string, folder: string): Promise<string[] | Message> {
+/** Returns the names in a folder, or an error message. That of a subfolder ends with `/`. */
+async function namesIn(absoluteFolder: string, folder: string): Promise<string[] | Message> {
   try {
-    const entries = await listFolderEntries(absoluteFolder);
-    const names = entries
-      .filter(
-        ({ name, isFolder }) =>
-          isDumpName(`state/${name}`) ||
-          isHistoryName(`state/${name}`) ||
-          (/\.(?:json|txt|log)$/i.test(name) && !isFolder),
-      )
-      .map(({ name }) => name);
-    return names.length === 0 ? message(cliMessages.emptyState, { path: folder }) : names;
+    return (await listFolderEntries(absoluteFolder)).map(({ name, isFolder }) =>
+      isFolder ? `${name}/` : name,
+    );
   } catch (error) {
     const reason = errorCodeOrMessage(error);
     if (reason === 'ENOENT') return message(cliMessages.noSuchPath, { path: folder });
@@ -92,14 +87,15 @@ async function jsonFilesOf(absoluteFolder: string, folder: string): Promise<stri
 
 const mebibyte = 1024 * 1024;
 
-/**
- * Reads a file of `--state`, or says why it cannot be read. A dump of Regions that exceeds the size limit is read in
- * chunks later.
- */
-async function readDump(absolute: string, path: string, terminal: Terminal): Promise<InputFile | Message> {
+/** Reads a dump, or says why it cannot be read. A dump of Regions that exceeds the size limit is read in chunks later. */
+export async function readDump(
+  absolute: string,
+  path: string,
+  terminal: Terminal,
+): Promise<InputFile | Message> {
   const textOrFailure = await readText(nodeDisk, absolute, maxDumpBytes);
   if (textOrFailure === undefined) return message(cliMessages.noSuchPath, { path });
-  if ('text' in textOrFailure) return { path, ...textOrFailure };
+  if ('text' in textOrFailure) return { path, state: true, ...textOrFailure };
   // `bytes` is the file's size. It is set only if the read failed because the file is too large.
   const { bytes } = textOrFailure;
   if (bytes === undefined) return whyUnreadable(path, textOrFailure, maxDumpBytes);
@@ -108,7 +104,7 @@ async function readDump(absolute: string, path: string, terminal: Terminal): Pro
     const longFile = new LongFile(absolute, (bytesRead) => progress.report(bytesRead / bytes));
     const firstChunk = longFile.from(0).next().value ?? '';
     if (dumpKindByContent(firstChunk, jsonStart(firstChunk)) === 'regions')
-      return { path, text: firstChunk, whole: longFile };
+      return { path, state: true, text: firstChunk, whole: longFile };
     return message(cliMessages.dumpTooLarge, {
       path,
       size: Math.ceil(bytes / mebibyte),

@@ -13,7 +13,7 @@ import type { Terminal } from '../terminal';
 import { removeMatchingFiles, withDrafts } from './drafts';
 import { listFolderEntries } from './entries';
 import { absolutePath } from './location';
-import { readInput } from './read';
+import { readFiles } from './read';
 import { replaceFile } from './replace';
 import { pathIn } from './spelling';
 
@@ -34,9 +34,11 @@ export async function readFolder(folder: string, terminal: Terminal): Promise<Re
   const names = await topologiesIn(inFolder);
   const [topology = usualName] = names;
   if (names.length > 1) return refused(messages.several, { folder, names: names.join(', ') });
-  const related = (await readInput([topology], inFolder)).files;
+  // The dump of Regions is left out, because it may have gigabytes. So is other output, which an update does not replace.
+  const related = (await readFiles([topology], inFolder)).files.filter(
+    ({ path, foundAs }) => path !== dumpPath('regions') && foundAs !== 'output',
+  );
   const files = new Map<string, InputFile>(related.map((file) => [file.path, file]));
-  // The dump of Regions is left out, because it may have gigabytes.
   for (const path of importedPaths(topology).filter((name) => name !== dumpPath('regions'))) {
     try {
       const text = decode(await readFile(absolutePath(inFolder.cwd, path)));
@@ -60,7 +62,7 @@ async function topologiesIn(terminal: Terminal): Promise<string[]> {
   if (names.includes(usualName)) return [usualName];
   const planned = names.filter((name) => names.includes(planPath(name)));
   if (planned.length > 0 || names.includes(planPath(usualName))) return planned;
-  const { files } = await readInput(names, terminal);
+  const { files } = await readFiles(names, terminal);
   // A cluster of TiDB Operator 2 may have a file for each group.
   const grouped = openWorkspace(files).clusters.filter(
     ({ kind, fragment }) => kind === 'operator-v2' && !fragment,

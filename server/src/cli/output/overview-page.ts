@@ -3,14 +3,14 @@
 import { pathToFileURL } from 'node:url';
 import { type Message, message, render, translate } from '#core/base';
 import { analyse } from '#core/check';
-import { report, withPasted } from '#core/commands';
+import { answerWith, report } from '#core/commands';
 import type { OverviewResult } from '#core/model';
-import type { InputFile } from '#core/workspace';
 import { version } from '../../version';
 import type { Call } from '../command';
 import { commandLine } from '../command-line';
 import { absolutePath } from '../files/location';
 import { writeReport } from '../files/write-report';
+import type { Input } from '../input';
 import { ProgressLine } from '../progress';
 import { reportTitle, reportWrittenMessage } from './messages';
 import { inputFlagsOf } from './print-answer';
@@ -18,19 +18,18 @@ import { inputFlagsOf } from './print-answer';
 /** Writes the page if `--html` asks for one, and names it on standard error. Returns an error message on failure. */
 export async function writeOverviewPage(
   overview: OverviewResult,
-  files: readonly InputFile[],
-  options: { readonly today: string; readonly clusterVersion?: string },
+  { files, options: { cluster: _, ...options } }: Input,
   { paths, flags, language, terminal, style }: Call,
 ): Promise<Message | undefined> {
   const path = flags.text('html');
   if (path === undefined) return undefined;
-  const inputFlags = inputFlagsOf(flags, ['cluster', 'today', 'cluster-version']);
+  const inputFlags = inputFlagsOf(flags, ['cluster', 'state', 'set', 'today', 'cluster-version']);
   const madeBy = { version, command: commandLine(['overview', ...paths, ...inputFlags, '--html', path]) };
   const progress = new ProgressLine('overview --html', terminal);
-  const data = withPasted(files, { language, ...options, isAboutFailures: true }, (prepared) => ({
+  const data = answerWith(files, 'failures', options, (prepared) => ({
     ok: true,
     result: report(
-      analyse(prepared, { language, ...options, keepsFoldersApart: false }),
+      analyse(prepared, { ...options, keepsFoldersApart: false }),
       { title: translate(reportTitle, language), madeBy, overview },
       (done) => progress.report(done),
     ),

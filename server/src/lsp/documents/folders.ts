@@ -1,4 +1,3 @@
-import { isKubectlName, maxRelatedFiles, mayBelong } from '#core/workspace';
 import type { Host } from '../host';
 import { waitWithTimeout } from '../read-timeout';
 import { resolveUri } from './neighbours';
@@ -25,8 +24,8 @@ export class FolderListingCache {
   constructor(
     private readonly host: Host,
     private readonly listFolder: ListFolder | undefined,
-    /** Called after a folder has been listed. `skippedCount` is the number of files beyond `maxRelatedFiles`. */
-    private readonly onListed: (folder: string, skippedCount: number) => void,
+    /** Called after a folder has been listed. */
+    private readonly onListed: (folder: string) => void,
   ) {}
 
   /** Returns the names in the folder of a document, from the cache. */
@@ -76,11 +75,8 @@ export class FolderListingCache {
       .then((names = []) => {
         if (this.pending.get(folder)?.listing !== listing) return;
         this.pending.delete(folder);
-        this.listings.set(
-          folder,
-          names.filter((name) => /\.(?:ya?ml|json|sql|toml)$|\/$/i.test(name) || isKubectlName(name)),
-        );
-        this.onListed(folder, Math.max(0, names.filter(mayBelong).length - maxRelatedFiles));
+        this.listings.set(folder, names);
+        this.onListed(folder);
       });
     const wait = waitWithTimeout(this.host, listing, () => {
       if (this.pending.get(folder)?.listing === listing) this.pending.set(folder, { listing });

@@ -1,7 +1,7 @@
 /** Finds the URIs of the files that belong to a document. */
 
 import { cached, remembered } from '#core/base';
-import { resolvePath } from '#core/workspace';
+import { type InputFile, resolvePath } from '#core/workspace';
 
 /**
  * A file that may belong to a document, such as its plan, a dump, or the topology that a scale-out file extends. The
@@ -17,7 +17,7 @@ export interface NeighbourDocument {
    * Tests by its text whether a file really belongs to the document. If not, the file is treated as missing. Set only
    * for files found by listing the folder.
    */
-  readonly isRelevant?: (text: string) => boolean;
+  readonly isRelevant?: (file: InputFile) => boolean;
 }
 
 export type FileAddress = Pick<NeighbourDocument, 'uri' | 'path'>;

@@ -3,7 +3,7 @@
  * `NeighbourDocument` holds the URI and path of such a file.
  */
 
-import type { InputFile } from '#core/workspace';
+import type { InputFile, NeighbourFile } from '#core/workspace';
 import { maxBytesOf, toRelatedFile } from '../../files/input-file';
 import type { FileRead } from '../../files/read-text';
 import type { Host } from '../host';
@@ -14,7 +14,9 @@ import type { NeighbourDocument } from './neighbours';
 export type FileReader = (uri: string, maxBytes: number) => Promise<FileRead | undefined>;
 
 /** A file that is analysed together with a document. It may be open or closed. */
-export interface RelatedFile extends Pick<InputFile, 'encoding' | 'unreadable' | 'isAmbiguous'> {
+export interface RelatedFile extends Pick<InputFile, 'encoding' | 'unreadable'> {
+  /** How the search found the file. */
+  readonly flags?: NeighbourFile<unknown>['flags'];
   readonly uri: string;
   readonly path: string;
   /** A value that changes whenever the text changes. */
@@ -119,7 +121,7 @@ export class RelatedFileCache {
    */
   private cacheResult(neighbour: NeighbourDocument, content: InputFile | undefined): void {
     const { uri, path, isRelevant = () => true } = neighbour;
-    const isUsable = content !== undefined && (this.namedUris.has(uri) || isRelevant(content.text));
+    const isUsable = content !== undefined && (this.namedUris.has(uri) || isRelevant(content));
     const { text, ...metadata } = isUsable ? content : { text: undefined };
     const entry: RelatedFile = {
       ...metadata,

@@ -1,4 +1,4 @@
-import { type AnalysedFile, analyseFile } from '#core/workspace';
+import { type AnalysedFile, analyseFile, type InputFile } from '#core/workspace';
 import type { RelatedFile } from './related-files';
 
 /** Caches the analysis of each file that may belong to a document. */
@@ -8,8 +8,22 @@ export class Siblings {
     { readonly revision: RelatedFile['revision']; readonly file: AnalysedFile }
   >();
 
+  private readonly loadedCache = new Map<string, InputFile & Pick<RelatedFile, 'revision'>>();
+
   keepOnly(uris: ReadonlySet<string>): void {
-    for (const uri of this.analysisCache.keys()) if (!uris.has(uri)) this.analysisCache.delete(uri);
+    for (const cache of [this.analysisCache, this.loadedCache])
+      for (const uri of cache.keys()) if (!uris.has(uri)) cache.delete(uri);
+  }
+
+  /** Returns the same object while a file is unchanged, so that the search looks into its text only once. */
+  loaded(file: RelatedFile): InputFile | undefined {
+    const { uri, path, revision, unreadable } = file;
+    const text = file.getText();
+    if (text === undefined) return undefined;
+    const known = this.loadedCache.get(uri);
+    if (known?.revision !== revision || known.path !== path)
+      this.loadedCache.set(uri, { path, text, revision, ...(unreadable && { unreadable }) });
+    return this.loadedCache.get(uri);
   }
 
   /** Returns the cached analysis of a file, or undefined if the file does not exist. */

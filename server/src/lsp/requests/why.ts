@@ -1,5 +1,5 @@
 import { render, translate } from '#core/base';
-import { why, withPasted } from '#core/commands';
+import { answerWith, why } from '#core/commands';
 import type { WhyAnswer, WhyParams } from '../../protocol/why';
 import { whyPage } from '../../report/odd-stores/page';
 import { whyTitle } from '../../report/odd-stores/section';
@@ -10,7 +10,7 @@ import { pastedTextName } from './import';
 export function explainText(session: Session, { text }: WhyParams): WhyAnswer {
   const language = sessionLanguage(session);
   const pasted = { path: translate(pastedTextName, language), text };
-  const answer = withPasted([pasted], { language, isWhy: true }, (files) => why(files, { language }));
+  const answer = answerWith([pasted], 'stores', { language }, (files) => why(files, { language }));
   if (!answer.ok) return { problem: render(answer.problem, language) };
   const { symptoms, overall } = answer.result;
   return {

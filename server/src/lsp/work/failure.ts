@@ -6,12 +6,12 @@
 import { simulatingScript } from '#core/answers';
 import { type Language, message, type Result, render } from '#core/base';
 import { type Analysis, runnableScenario } from '#core/check';
-import { simulatingOn } from '#core/commands';
+import { simulatingOn, simulatingScenario } from '#core/commands';
 import { bulkLoad, bulkLoadLines, growthLines, missingKeyForWrites } from '#core/generate';
 import { type Cluster, clusterId, type Plan } from '#core/input';
 import { type Description, describeCluster, type SimulateResult, toRemarkedJson } from '#core/model';
 import { failureScript, failureWords, operationScript, type Script, scenarioScript } from '#core/simulator';
-import { analyseFile, unanswerable, withStatedFigures } from '#core/workspace';
+import { analyseFile, type OpenedCluster, openIn } from '#core/workspace';
 import type { Run } from '../../protocol/requests';
 import { messages } from '../messages';
 import { checkedCacheKey } from './cache-key';
@@ -50,7 +50,7 @@ export function* failure(
   const opened = tried && (yield* openTried(todaysAnalysis, tried, language));
   if (opened?.ok === false) return { problem: render(opened.problem, language) };
   // Like `simulate`, this judges the figures of `asOf`.
-  const analysis = withStatedFigures(opened?.result.analysis ?? todaysAnalysis);
+  const analysis = opened?.result.analysis ?? todaysAnalysis;
   if (request.scenario !== undefined) return yield* simulateScenario(analysis, path, request);
   const clusters = clustersOfDocument(analysis, path).filter((cluster) =>
     matchesIdOrName(cluster, clusterIdOrName),
@@ -59,22 +59,21 @@ export function* failure(
   if (problem !== undefined) return { problem };
   let firstProblem: SimulatedAnswer | undefined;
   for (const cluster of clusters.filter(({ fragment }) => !fragment)) {
-    const whyUnanswerable = unanswerable(cluster, analysis);
-    if (whyUnanswerable !== undefined) {
-      firstProblem ??= { problem: render(whyUnanswerable, language) };
+    const one = openIn(analysis, cluster);
+    if (!one.ok) {
+      firstProblem ??= { problem: render(one.problem, language) };
       continue;
     }
-    const plan = analysis.plans.get(cluster);
+    function* playing({ plan }: OpenedCluster) {
+      const script = scriptOf(describeCluster(cluster, plan), plan, request);
+      return script.ok
+        ? yield* simulatingScript({ ...script.result, regions, withLikely: regions }, language)
+        : script;
+    }
     const answer = yield* simulationCache.getOrCompute(
       checkedCacheKey(cluster, analysis, request),
       function* () {
-        const steps = function* () {
-          const script = scriptOf(describeCluster(cluster, plan), plan, request);
-          return script.ok
-            ? yield* simulatingScript({ ...script.result, regions, withLikely: regions }, language)
-            : script;
-        };
-        return toAnswer(yield* simulatingOn(analysis, cluster, language, steps()), language);
+        return toAnswer(yield* simulatingOn(one.result, language, playing), language);
       },
     );
     if ('played' in answer) return { ...answer, cluster: clusterId(cluster) };
@@ -91,20 +90,21 @@ function* simulateScenario(
 ): Generator<unknown, SimulatedAnswer> {
   const runnable = runnableScenario(analysis, path);
   if (!runnable.ok) return { problem: render(runnable.problem, language) };
-  const { script, cluster, ignored } = runnable.result;
+  const { cluster } = runnable.result;
   const cacheKey = JSON.stringify([
     path,
     language,
     seed,
     regions,
+    analysis.today,
     analysis.files.map((file) => [file.path, file.parsed.text]),
   ]);
   const answer = yield* simulationCache.getOrCompute(cacheKey, function* () {
-    const steps = simulatingScript(
-      { ...script, seed: seed ?? script.seed, regions, withLikely: regions },
+    const request = { language, regions, withLikely: regions, ...(seed !== undefined && { seed }) };
+    return toAnswer(
+      yield* simulatingScenario(analysis, (one) => runnableScenario(one, path), request),
       language,
     );
-    return toAnswer(yield* simulatingOn(analysis, cluster, language, steps, ignored), language);
   });
   return 'played' in answer ? { ...answer, cluster: clusterId(cluster) } : answer;
 }

@@ -4,10 +4,10 @@ import { strict as assert } from 'node:assert';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { toEnd } from '#core/base';
-import { openCluster } from '#core/commands/answer';
 import { quickRemedies } from '#core/commands/size';
 import { sizeLenses } from '#core/editor';
 import { chosenRemedy, type SizeResult } from '#core/model';
+import { open } from '#core/workspace/open';
 import { runInProcess } from '../in-process';
 
 const folder = 'server/test/acceptance/size';
@@ -89,7 +89,7 @@ describe('the recommended option of size', () => {
         for (const finding of findings) assert.equal(dateIn(finding), date, finding);
 
       const files = ['topology.yaml', 'topology.plan.yaml'].map((path) => ({ path, text: read(name, path) }));
-      const opened = openCluster(files, { language: 'en', today });
+      const opened = open(files, { today }).proposal;
       assert.ok(opened.ok);
       const { cluster, plan, workspace } = opened.result;
       const inLens = chosenRemedy(toEnd(quickRemedies(cluster, workspace, { language: 'en', today })));

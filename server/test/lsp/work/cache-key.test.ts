@@ -19,7 +19,7 @@ tikv_servers:
 `;
 
 function basis(text: string): string {
-  const chosen = chooseCluster(openWorkspace([{ path: 'topology.yaml', text }], {}), undefined);
+  const chosen = chooseCluster(openWorkspace([{ path: 'topology.yaml', text }], {}), undefined, 'proposed');
   assert.ok(chosen.ok);
   return answerCacheKey(chosen.result, undefined, {});
 }

@@ -38,12 +38,11 @@ export function withRightPlaces(
   findings: readonly Finding[],
 ): readonly Finding[] {
   if (findings.length === 0) return findings;
-  const spanOf = (at: Place) => `${absolute(at).from}-${absolute(at).to}`;
-  const suspects = new Map([...suspectsIn(root, [])].map(([at, suspect]) => [spanOf(at), suspect]));
+  const suspectAt = suspectFinder(root);
   return findings.map((finding, index) => {
     const { template, args } = finding.message;
     const listsKeys = template === schemaMessages.unknownKey.plain;
-    const suspect = index < limits.fileProblems ? suspects.get(spanOf(finding.at)) : undefined;
+    const suspect = index < limits.fileProblems ? suspectAt(finding.at) : undefined;
     const advice = suspect && adviceFor(suspect, listsKeys);
     if (advice === undefined) return finding;
     const problem = listsKeys && advice.isCertain ? messages.notHere : template;
@@ -53,6 +52,30 @@ export function withRightPlaces(
     });
     return { ...finding, message: { template: joined, args } };
   });
+}
+
+/** Returns a function that gives the paths at which the key of a finding probably belongs. A section stands for its keys. */
+export function rightPlaceFinder(root: YamlNode | undefined): (at: Place) => readonly string[] {
+  const suspectAt = suspectFinder(root);
+  const placesOf = (suspect: Suspect): readonly string[] => {
+    const places = adviceFor(suspect, true)?.places ?? [];
+    const value = resolve(suspect.pair.value);
+    if (value?.kind !== 'map') return places;
+    return [
+      ...places,
+      ...entries(value).flatMap((pair) => placesOf({ pair, above: stepsOf(places[0] ?? '') })),
+    ];
+  };
+  return (at) => {
+    const suspect = suspectAt(at);
+    return suspect ? placesOf(suspect) : [];
+  };
+}
+
+function suspectFinder(root: YamlNode | undefined): (at: Place) => Suspect | undefined {
+  const spanOf = (at: Place) => `${absolute(at).from}-${absolute(at).to}`;
+  const suspects = new Map([...suspectsIn(root, [])].map(([at, suspect]) => [spanOf(at), suspect]));
+  return (at) => suspects.get(spanOf(at));
 }
 
 /** Yields each key that the table does not name at its path, with each place at which the reader may report it. */
@@ -77,7 +100,7 @@ function* suspectsIn(value: YamlNode | undefined, above: readonly string[]): Gen
 function adviceFor(
   { pair, above }: Suspect,
   guesses: boolean,
-): { text: Template; isCertain: boolean } | undefined {
+): { text: Template; isCertain: boolean; places: readonly string[] } | undefined {
   const written = pair.key.text;
   const name = guesses ? intendedKeyName(written) : written;
   const all = name === undefined ? [] : pathsOfKey(name, above);
@@ -93,5 +116,5 @@ function adviceFor(
   if (name === undefined || places.length === 0) return undefined;
   const exact = name.includes('.') ? messages.dotted : places.includes(name) ? messages.top : messages.place;
   const paths = composed((language) => joinList(places, language, 'or'));
-  return { text: withParts(isCertain ? exact : messages.similar, { name, paths }), isCertain };
+  return { text: withParts(isCertain ? exact : messages.similar, { name, paths }), isCertain, places };
 }

@@ -1,9 +1,12 @@
 /** Lists the values of a plan that could not be read, so that no answer takes them for absent. */
 
 import type { Finding } from '../../../base/findings/finding';
+import { limits } from '../../../base/text/tree/limits';
 import { LineIndex } from '../../../base/text/tree/lines';
 import type { ParsedFile, Place, YamlNode } from '../../../base/text/tree/node';
 import { absolute } from '../../../base/text/tree/place';
+import { inheritedField } from './key-facts';
+import { rightPlaceFinder } from './misplaced';
 import type { UnreadValue } from './plan';
 import { planCodes } from './reader';
 
@@ -11,12 +14,20 @@ import { planCodes } from './reader';
 export function unreadValues({ text, documents }: ParsedFile, findings: readonly Finding[]): UnreadValue[] {
   if (findings.length === 0) return [];
   const lines = new LineIndex(text);
-  return findings.map(({ at, code, message }) => {
+  const rightPlacesOf = rightPlaceFinder(documents[0]?.root);
+  return findings.map(({ at, code, message }, index) => {
     const offset = absolute(at).from;
     const keys = keysAt(documents[0]?.root, offset);
     const intendedKey = code === planCodes.unknownKey ? message.args.near : undefined;
+    const written = (typeof intendedKey === 'string' ? [...keys.slice(0, -1), intendedKey] : keys).join('.');
+    // A misplaced key withdraws the same ✓ as an unreadable value in its right place.
+    const places = index < limits.fileProblems ? rightPlacesOf(at) : [];
+    const decides = (key: string) => inheritedField(key, 'decides') !== undefined;
     return {
-      key: (typeof intendedKey === 'string' ? [...keys.slice(0, -1), intendedKey] : keys).join('.'),
+      key:
+        [...(intendedKey ? [written] : []), ...places.map((path) => path.replaceAll('[]', ''))].find(
+          decides,
+        ) ?? written,
       line: lines.position(offset).line + 1,
       isAmbiguous: code === planCodes.ambiguous,
       why: message,

@@ -77,6 +77,12 @@ export function remarksOf(result: Remarked): readonly Remark[] {
 /** The id of the remark with the title of the first error in the files. Only the step that fixes the errors shows it. */
 export const firstErrorId = 'first-error';
 
+/** The id of the remarks on a file or an object that may be the cluster's, and is not used. */
+export const strayId = 'unused-file';
+
+/** The id of the remarks which say that an answer counts nodes that do not run yet. They are among `warnings` too. */
+export const plannedId = 'planned-nodes';
+
 /** The id of the remarks on facts that the input lacks, and that hardly bear on the question. They end `warnings` too. */
 export const lackedFactId = 'lacked-fact';
 
@@ -88,10 +94,8 @@ export function warningsBesideRemarks({
   readonly warnings?: readonly string[];
   readonly outcome: Remarked;
 }): readonly string[] {
-  return warnings.slice(
-    0,
-    warnings.length - remarksOf(outcome).filter(({ id }) => id === lackedFactId).length,
-  );
+  const said = remarksOf(outcome).filter(({ id }) => id === lackedFactId || id === plannedId);
+  return warnings.filter((warning) => said.every(({ text }) => text !== warning));
 }
 
 /** One kind of remark, with the texts that apply. `keys` are the keys of the JSON that list them. */

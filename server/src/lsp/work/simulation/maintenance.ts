@@ -6,7 +6,7 @@ import { maintenanceOn } from '#core/commands';
 import type { Cluster } from '#core/input';
 import type { MaintenanceResult } from '#core/model';
 import { maintenanceSummary, summaryMarkdown } from '#core/present';
-import { unanswerable, withStatedFigures } from '#core/workspace';
+import { openIn, runningOf } from '#core/workspace';
 import type { Run } from '../../../protocol/requests';
 import { failedParts } from '../../../protocol/run-name';
 import type { ChosenStop } from '../../../report/maintenance/controls';
@@ -35,26 +35,26 @@ const cache = new LruCache<Result<MaintenanceResult>>(4);
 
 /** Plans on the cluster that the parameters name, or else on the first that has the named parts. */
 export function* planMaintenance(
-  todaysAnalysis: Analysis,
+  workspace: Analysis,
   { path, language, stop, duration, cluster: wanted }: MaintenanceJobParams,
 ): Generator<unknown, PlannedMaintenance | { readonly problem: string }> {
   const time = duration === undefined ? undefined : parseQuantity(String(duration), 'duration');
   const forMs = time?.ok ? time.value.mid : undefined;
   if (time !== undefined && !(forMs !== undefined && forMs > 0))
     return { problem: render(message(messages.noTime, { value: String(duration) }), language) };
-  // Like the command, this judges the figures of `asOf`.
-  const workspace = withStatedFigures(todaysAnalysis);
   const clusters = clustersOfDocument(workspace, path).filter((one) => matchesIdOrName(one, wanted));
   const request = { language, forMs, stop: stop === undefined ? undefined : [String(stop)] };
   let problem = fragmentOnlyProblem(clusters, language);
   for (const cluster of clusters.filter(({ fragment }) => !fragment)) {
-    const refusal = unanswerable(cluster, workspace);
-    const answer: Result<MaintenanceResult> = refusal
-      ? { ok: false, problem: refusal }
-      : yield* cache.getOrCompute(checkedCacheKey(cluster, workspace, request), () =>
-          maintenanceOn({ workspace, cluster, plan: workspace.plans.get(cluster) }, request),
-        );
-    if (answer.ok) return { cluster, result: answer.result };
+    const opened = openIn(workspace, cluster);
+    if (!opened.ok) {
+      problem ??= render(opened.problem, language);
+      continue;
+    }
+    const answer = yield* cache.getOrCompute(checkedCacheKey(cluster, workspace, request), () =>
+      maintenanceOn(opened.result, request),
+    );
+    if (answer.ok) return { cluster: runningOf(opened.result).cluster, result: answer.result };
     problem ??= render(answer.problem, language);
   }
   return { problem: problem ?? render(message(messages.noCluster), language) };

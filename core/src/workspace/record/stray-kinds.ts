@@ -1,0 +1,55 @@
+/** Recognises a *stray* file: one in a cluster's folder that may be the cluster's, but that no reader takes. */
+
+import { kindByName } from '../../input/formats/pd/kind';
+import { planTree } from '../../input/formats/plan/keys';
+import { isKubectlName } from '../../input/import/kubectl/file-names';
+import type { InputFile } from '../files';
+import { nameOf } from '../paths';
+import { mayHaveUnknownObject } from './unknown-objects';
+
+/**
+ * - `plan`: it reads like a plan file. Its name decides whose it is.
+ * - `.json`, `.sql` and `.yaml`: it has rules, policies or a manifest, and would be read with that ending.
+ * - `damaged`: it is empty, an error page or locked, and its name does not rule out that it is the cluster's.
+ * - `objects`: it has a Kubernetes object of an unknown kind, which may select the cluster's Pods.
+ */
+export type StrayKind = 'plan' | '.json' | '.sql' | '.yaml' | 'damaged' | 'objects';
+
+const misnamedContents = [
+  ['.json', /^\s*[[{][\s\S]{0,4000}?"group_id"\s*:/],
+  ['.sql', /^[ \t]*(?:create|alter)\s+placement\s+policy\b/im],
+  ['.yaml', /^apiVersion:\s*["']?(?:core\.)?pingcap\.com\//m],
+] as const;
+
+/** Returns what a file would be if nothing used it. It only looks at the text, and parses nothing. */
+export function strayKindOf({
+  path,
+  text,
+  unreadable,
+}: Pick<InputFile, 'path' | 'text'> & { readonly unreadable?: unknown }): StrayKind | undefined {
+  const name = nameOf(path);
+  const isRead = /\.(?:ya?ml|json|sql)$/i.test(name);
+  if (name.startsWith('.') || isKubectlName(name) || /\.scenario\.ya?ml$/i.test(name)) return undefined;
+  if (unreadable) return isRead ? 'damaged' : undefined;
+  // A shell creates the file of `regionwise … > answer.json` before the command runs, so most empty files are harmless.
+  if (!/\S/.test(text)) return isRead && hasTellingName(name) ? 'damaged' : undefined;
+  if (isRead && /^\s*<(?:!doctype|html|\?xml)/i.test(text.slice(0, 200))) return 'damaged';
+  if (readsLikePlan(name, text)) return 'plan';
+  if (!isRead) return misnamedContents.find(([, pattern]) => pattern.test(text))?.[0];
+  return /\.ya?ml$/i.test(name) && mayHaveUnknownObject(text) ? 'objects' : undefined;
+}
+
+function hasTellingName(name: string): boolean {
+  if (/\.json$/i.test(name)) return ['stores', 'rules'].includes(kindByName(name) ?? '');
+  if (/\.sql$/i.test(name)) return /polic|placement|variables/i.test(name);
+  return /(?<![a-z])(?:pd|tikv|tidb|tiflash|tiproxy|ticdc)(?:-?groups?)?\.ya?ml$/i.test(name);
+}
+
+function readsLikePlan(name: string, text: string): boolean {
+  if (/\.sql$/i.test(name) || /^apiVersion:/m.test(text)) return false;
+  const keys = [...text.matchAll(/^(\w+):/gm)].map(([, key = '']) => key);
+  const known = keys.filter((key) => planTree.children.has(key) && key !== 'name' && key !== 'version');
+  if (/(?<![a-z])plan(?![a-z])/i.test(name)) return known.length > 0;
+  const hasSection = known.some((key) => ['workload', 'observed', 'objectives', 'hardware'].includes(key));
+  return hasSection && keys.every((key) => planTree.children.has(key));
+}

@@ -1,0 +1,103 @@
+/** Accounts for the Kubernetes objects of unknown kinds that select the Pods of a cluster. */
+
+import { remembered } from '../../base/collections/remembered';
+import { message, tr } from '../../base/messages/message';
+import { parseFile } from '../../base/text/parse';
+import type { ParsedFile, YamlNode } from '../../base/text/tree/node';
+import { asMap, entries, find, mapAt, resolve, scalarsWhere, textAt } from '../../base/text/tree/walk';
+import type { Cluster } from '../../input/cluster/cluster';
+import type { FileEntry } from './entry';
+
+const messages = {
+  reason: tr('The {kind} “{name}” in {path} selects Pods of this cluster, and its effect is not counted.'),
+  advice: tr('Check by hand what the {kind} “{name}” allows, and then compare that with this answer.'),
+  headline: {
+    ...tr('Cannot tell: the {kind} in {file} is not counted'),
+    short: tr('An object is not counted'),
+  },
+  clause: tr('the {kind} “{name}” is not counted'),
+};
+
+/** These kinds only route to Pods or watch them, or have Pods or volumes of their own. */
+const harmlessKinds = new Set([
+  ...['Service', 'NetworkPolicy', 'CiliumNetworkPolicy', 'AuthorizationPolicy', 'PeerAuthentication'],
+  ...[
+    'ServiceMonitor',
+    'PodMonitor',
+    'PodMonitoring',
+    'VMServiceScrape',
+    'VMPodScrape',
+    'Prometheus',
+    'PodLogs',
+  ],
+  ...[
+    'Deployment',
+    'StatefulSet',
+    'DaemonSet',
+    'ReplicaSet',
+    'Job',
+    'CronJob',
+    'Pod',
+    'PersistentVolumeClaim',
+  ],
+  ...['ConfigMap', 'Secret', 'CustomResourceDefinition', 'Kustomization', 'List'],
+]);
+
+/** The keys of `spec` by which an object selects Pods, or the set that has them. */
+const selectingKeys = ['selector', 'podSelector', 'targetRef', 'scaleTargetRef'];
+
+/** Returns false if a text certainly has no such object. */
+export function mayHaveUnknownObject(text: string): boolean {
+  return (
+    /(?:selector|targetRef):/i.test(text) &&
+    [...text.matchAll(/^(?:[ -] ){0,2}kind:\s*["']?(\w+)/gm)].some(
+      ([, kind = '']) => !harmlessKinds.has(kind),
+    )
+  );
+}
+
+/** A found file has no syntax tree, so that no finding can quote it. */
+const objectsIn = remembered(({ path, text, documents }: ParsedFile) =>
+  (documents.length > 0 ? documents : parseFile(path, text).documents).flatMap(({ root }) => {
+    const items = resolve(find(asMap(root), 'items')?.value);
+    return (items?.kind === 'sequence' ? items.items : [root]).flatMap((item) => asMap(item) ?? []);
+  }),
+);
+
+/** Returns an entry for each such object of a file. */
+export function unknownObjects(cluster: Cluster, file: ParsedFile): FileEntry[] {
+  const { path } = file;
+  return objectsIn(file).flatMap((object): FileEntry[] => {
+    const [kind = '', metadata] = [textAt(object, 'kind'), mapAt(object, 'metadata')];
+    const namespaces = new Set(
+      [textAt(metadata, 'namespace'), cluster.kubernetes?.namespace].filter(Boolean),
+    );
+    // The readers of TiDB Operator's manifests account for its own kinds.
+    const isKnown = harmlessKinds.has(kind) || /pingcap\.com\//.test(textAt(object, 'apiVersion') ?? '');
+    const selectors = selectingKeys.flatMap((key) => mapAt(mapAt(object, 'spec'), key) ?? []);
+    if (isKnown || namespaces.size > 1 || !selectors.some((one) => selects(one, cluster))) return [];
+    const args = { kind, name: textAt(metadata, 'name') ?? '', path, file: path.replace(/.*\//s, '') };
+    const doubt = {
+      headlines: [message(messages.headline, args)],
+      clause: message(messages.clause, args),
+      advice: message(messages.advice, args),
+      // A budget limits evictions, which only a drain asks for.
+      ...(kind === 'PodDisruptionBudget' && { isAboutStops: true as const }),
+    } as const;
+    return [{ path, use: 'left-out', reason: message(messages.reason, args), isQuiet: true, doubt }];
+  });
+}
+
+/** Returns true if a selector is empty, or names the cluster or one of its sets, or else only a component or the Operator. */
+function selects(selector: YamlNode, { name }: Cluster): boolean {
+  const values = scalarsWhere(selector, () => true).map(({ text }) => text);
+  const labels = mapAt(asMap(selector), 'matchLabels') ?? asMap(selector);
+  const owner = ['app.kubernetes.io/instance', 'pingcap.com/cluster']
+    .map((key) => textAt(labels, key))
+    .find(Boolean);
+  if (owner !== undefined) return owner === name;
+  const role = /^(?:pd|tikv|tidb|tiflash|tiproxy|ticdc)$/;
+  const isOurs = (value: string) =>
+    value === name || role.test(value.replace(`${name}-`, '')) || /^tidb-(?:operator|cluster)$/.test(value);
+  return (labels !== undefined && entries(labels).length === 0) || values.some(isOurs);
+}
