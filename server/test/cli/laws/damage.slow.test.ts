@@ -1,0 +1,93 @@
+import { strict as assert } from 'node:assert';
+import { readdirSync } from 'node:fs';
+import { basename } from 'node:path';
+import {
+  type Answer,
+  ask,
+  decidingFiles,
+  type Files,
+  questions,
+  sampleFiles,
+  topology,
+  withDesk,
+} from './clusters';
+
+type Damage = (path: string, text: string) => readonly [path: string, text: string];
+
+const damages: Readonly<Record<string, Damage>> = {
+  'gets another name': (path, text) => [path.replace(/[^/]*$/, (name) => `old-${name}`), text],
+  'gets another ending': (path, text) => [
+    path.replace(/yaml$/, 'yml').replace(/(json|sql)$/, '$1.txt'),
+    text,
+  ],
+  'loses its ending': (path, text) => [path.replace(/\.\w+$/, ''), text],
+  'is emptied': (path) => [path, ''],
+  'becomes an error page': (path) => [path, '<html>\n<body>502 Bad Gateway</body>\n</html>\n'],
+  'gets conflict markers': (path, text) => [path, `<<<<<<< HEAD\n${text}=======\n>>>>>>> other\n`],
+  'breaks off': (path, text) => [
+    path,
+    `${text.slice(0, text.length * 0.7)}${/yaml$/.test(path) ? ': [' : ''}`,
+  ],
+};
+
+const badness = ({ mark }: Answer) => ['✓', '▲', '?', '✕'].indexOf(mark ?? '✕');
+
+/** Asserts that no answer gets better unless it names the file, and that no gate prints ✕ and passes. */
+function assertNoSilentGain(
+  files: Files,
+  path: string,
+  asked: (at: number) => readonly string[],
+  main: string,
+) {
+  const { [path]: text = '', ...others } = files;
+  const before = new Map<string, Answer>();
+  for (const [at, [what, damage]] of Object.entries(damages).entries())
+    it(`${path} ${what}`, () => {
+      const [newPath, newText] = damage(path, text);
+      for (const [index, question] of asked(at).entries()) {
+        const old = before.get(question) ?? withDesk(files, (desk) => ask(desk, question, '.'));
+        before.set(question, old);
+        const operand = (at + index) % 2 === 0 || path === main ? '.' : main;
+        const now = withDesk({ ...others, [newPath]: newText }, (desk) => ask(desk, question, operand));
+        const shown = `${question} on ${operand}\n${now.err}${now.out}`;
+        assert.notEqual(now.code, null, shown);
+        const isBetter = badness(now) < badness(old) || (now.code === 0 && old.code !== 0);
+        if (isBetter) assert.ok((now.err + now.out).includes(basename(newPath)), `${old.headline}\n${shown}`);
+        if (/--require|--fail-on|^(?:maintenance|change|why|compare)/.test(question) && now.mark === '✕')
+          assert.notEqual(now.code, 0, shown);
+      }
+    });
+}
+
+describe('a damaged file that decides the answer improves no mark and no exit code in silence', () => {
+  for (const [index, [path, text, beside]] of decidingFiles.entries()) {
+    const files = { 'topology.yaml': topology, ...beside, [path]: text };
+    it(`${path} fails the stop of a zone`, () => {
+      assert.equal(withDesk(files, (desk) => ask(desk, questions[4], 'topology.yaml')).mark, '✕');
+    });
+    // Each damage meets the gate of maintenance, and each file meets every command.
+    const inTurn = (at: number) => questions.filter((_, other) => (other + index) % 7 === at);
+    assertNoSilentGain(files, path, (at) => [...new Set([questions[4], ...inTurn(at)])], 'topology.yaml');
+  }
+});
+
+describe('a damaged file of a sample improves no mark and no exit code in silence', () => {
+  // The other two have several versions of a cluster, of which one could take the place of another.
+  const names = readdirSync('samples').filter(
+    (name) => !['README.md', 'changes', 'scenarios'].includes(name),
+  );
+  for (const [index, name] of names.entries())
+    describe(name, () => {
+      const files = sampleFiles(name);
+      const paths = Object.keys(files).filter((path) => !/\.csv$|^tight\//.test(path));
+      const main = paths.find((path) => /^(?:topology|(?:tidb-)?cluster)\.yaml$/.test(path)) ?? '';
+      const gates = ['survive PATH --require host', 'check PATH'];
+      for (const [other, path] of paths.entries())
+        assertNoSilentGain(
+          files,
+          path,
+          (at) => ((at + index + other) % 3 === 0 ? gates : gates.slice(1)),
+          main,
+        );
+    });
+});
