@@ -2,7 +2,6 @@
 
 export { isKubectlName } from '../input/import/kubectl/file-names';
 export { isFoundList } from '../input/import/kubectl/found';
-export { isClusterFile } from './cluster-file';
 export type { Governed, InputFile } from './files';
 export { filesAbout } from './files-about';
 export { withScenarioInstances } from './joining';

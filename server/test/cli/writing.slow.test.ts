@@ -1,10 +1,21 @@
 import { strict as assert } from 'node:assert';
-import { chmodSync, lstatSync, mkdirSync, readdirSync, readFileSync, statSync, symlinkSync } from 'node:fs';
+import {
+  chmodSync,
+  linkSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  symlinkSync,
+} from 'node:fs';
 import { join } from 'node:path';
+import { html } from '#server/report/markup';
+import { wholePage, withNonce } from '#server/report/page';
 import { Desk, topologyText } from './command';
 
-/** Longer than a text that is written, and in no result. */
-const oldText = 'the old content\n'.repeat(2000);
+/** An earlier page that is longer than a text that is written. Its words are in no result. */
+const oldText = withNonce(wholePage('', 'en', 'the old content\n'.repeat(2000), html``), 'nonce');
 
 /** Every way to have a file written; `FILE` is where. */
 const writers = [
@@ -83,6 +94,18 @@ describe('a file that a command writes', () => {
     assert.match(text('piped'), /^✓ Survives .*<!doctype html>.*The report is in/s);
     assert.equal(text('got'), text('piped'));
   });
+
+  for (const [line, file, content] of [
+    ['check a.yaml --output json=out/old', 'out/old', /^\{.*\}\n$/s],
+    ['check typo.yaml --fix', 'typo.yaml', /^tikv_servers:/m],
+  ] as const)
+    it(`keeps its hard links: ${line}`, () => {
+      desk.write({ 'typo.yaml': topologyText(3, 1).replace('tikv_servers', 'tikv_server') });
+      linkSync(at(file), at('twin'));
+      desk.run(line.split(' '));
+      assert.match(text('twin'), content);
+      assert.equal(statSync(at(file)).ino, statSync(at('twin')).ino);
+    });
 
   it('is written even if its folder allows no other file', () => {
     chmodSync(at('out/old'), 0o666);

@@ -2,15 +2,9 @@
 
 import { type Wanted, whatIfKeys } from '../../generate/what-if/control-definition';
 import { remedyKinds } from '../../model/results/remedy';
-import { alternativesSuffix } from '../../workspace/tree/subfolders';
 
 /** The name of the list in that folder. */
 export const alternativeListName = 'list.json';
-
-/** Returns whether a file is such a list: by its place, even if it is broken, or else by its text. */
-export function isAlternativeList(path: string, text: string): boolean {
-  return path.endsWith(`${alternativesSuffix}/${alternativeListName}`) || (parseList(text)?.length ?? 0) > 0;
-}
 
 /** A proposal with a name. `cluster` is set for a manifest, which may have several clusters. */
 export type ListEntry = Wanted & { readonly name: string; readonly cluster?: string };

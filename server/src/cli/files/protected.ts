@@ -1,103 +1,109 @@
-/** This module decides which files an output, such as that of `--html`, must not replace. */
+/** This module decides which files an output, such as that of `--html`, may replace. It refuses all others. */
 
 import { stat } from 'node:fs/promises';
-import { type Message, message, tr } from '#core/base';
-import { isAlternativeList } from '#core/commands';
+import { type Message, message, type Template, tr } from '#core/base';
 import { looksLikeBaseline } from '#core/present';
-import { isClusterFile } from '#core/workspace';
+import { documentedRules } from '#core/rules';
 import { decode } from '../../files/decode';
 import type { Call, Flag } from '../command';
-import { baselineFlag } from '../flags';
+import type { Terminal } from '../terminal';
 import { readFirstBytes } from './candidates';
-import { absolutePath, realPath } from './location';
+import { absolutePath } from './location';
+import { isJobSummary, openDescriptorOf } from './put';
 
-const messages = {
-  input: tr('{path} is an input of this command, so nothing was written. Give --{flag} another file.'),
-  clusterFile: tr(
-    '{path} looks like a file of a cluster, so nothing was written. Give --{flag} another file.',
+/** What a flag writes, and so may replace. */
+interface OutputKind {
+  /** Returns whether a text is an earlier output. */
+  readonly isOurs: (text: string) => boolean;
+  readonly refusal: Template;
+}
+
+/** The most bytes that are read of a file. The mark of a baseline comes last if a tool has sorted the keys. */
+const maxSearchedBytes = 64 * 1024 ** 2;
+
+/** The number of characters in which a page or a report shows that it is ours. */
+const headLength = 8192;
+
+/** Matches the head of our pages. Released versions put no name there, but have this policy in this place. */
+const pageStart =
+  /^<!doctype html>\s*<html lang="[\w-]+">\s*<head>\s*<meta charset="utf-8">\s*<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'nonce-([\w-]+)'; script-src 'nonce-\1'; base-uri 'none'; form-action 'none'">/;
+
+/**
+ * How the reports of `check` begin, in each language. Keep the words of released versions. Other tools print findings
+ * in the same way, so a captured `code` must be that of one of our rules.
+ */
+const reportStarts = [
+  /^\{\s*"schema": "regionwise\/check\//,
+  /^\{\s*"\$schema": "[^"]*sarif[^[]*\[\s*\{\s*"tool": \{\s*"driver": \{\s*"name": "Regionwise"/,
+  /^\*\*Regionwise\*\*: (?:.+ · \d+ (?:files?|个文件)\r?\n|Nothing was checked|未检查任何内容)/,
+  /^::(?:error|warning|notice) file=[^:]+,title=(?<code>[^:]+)::/,
+  // Text begins with a finding or a fix, with the count of the findings, or with a sentence that there are none.
+  /^.+?:\d+:\d+ {2}\S+ {2}(?<code>\S+) {2}/,
+  /^(?:No findings|(?:\d+ (?:error|warning|note|hint)s?,? ?)+) in \d+ files?(?:, \d+ silenced)?\r?\n/,
+  /^(?:没有发现问题|\d.+)，共检查 \d+ 个文件/,
+  /^(?:Nothing was checked|Nothing to fix safely|The fixes below need your decision)[.:,]/,
+  /^(?:未检查任何内容|没有可安全修复的问题|下列修复需要你自行决定)[。：，]/,
+];
+
+function isReport(text: string): boolean {
+  return reportStarts.some((start) => {
+    const match = start.exec(text.slice(0, headLength));
+    const code = match?.groups?.code;
+    return code === undefined ? match !== null : documentedRules.some((rule) => rule.code === code);
+  });
+}
+
+const page: OutputKind = {
+  isOurs: (text) => pageStart.test(text),
+  refusal: tr(
+    '{path} is not a page of Regionwise, so nothing was written. Give --{flag} a new file, or delete this one first.',
   ),
-  baseline: tr(
-    '{path} is a baseline of accepted findings, so nothing was written. Give --{flag} another file.',
+};
+
+const report: OutputKind = {
+  isOurs: (text) => isReport(text) || page.isOurs(text),
+  refusal: tr(
+    '{path} is not a report of Regionwise, so nothing was written. Give --{flag} a new file, or delete this one first.',
   ),
-  alternatives: tr('{path} is a list of alternatives, so nothing was written. Give --{flag} another file.'),
-  noBaseline: tr(
+};
+
+const baseline: OutputKind = {
+  isOurs: looksLikeBaseline,
+  refusal: tr(
     '{path} is not a baseline, so nothing was written. Give --{flag} a new file, or delete this one first.',
   ),
 };
 
-/** The number of bytes by which a file of a cluster is recognised. A dump may have gigabytes. */
-const headBytes = 256 * 1024;
-
-/** The most bytes that are searched for the mark of a baseline. It comes last if a tool has sorted the keys. */
-const maxSearchedBytes = 64 * 1024 ** 2;
-
-/** How our own outputs begin: a page, JSON, SARIF, Markdown, GitHub's commands and text. They may quote a cluster's files. */
-const reportStarts = [
-  /^<!doctype html>/,
-  /^\{\s*"schema": "regionwise\//,
-  /^\{\s*"\$schema": "[^"]*sarif/,
-  /^\*\*Regionwise\*\*/,
-  /^::(?:error|warning|notice) file=/,
-  /^[^#\n]+:\d+:\d+ {2}\S+ {2}[\w-]+\/[\w-]+ /,
-];
-
-/** Returns why a command must not run, if one of its flags would replace a file that Regionwise reads. */
+/** Returns why a command must not run, if one of its flags would replace a file that is no earlier output. */
 export async function harmOfOutputs(
   definitions: readonly Flag[],
-  { paths, flags, terminal: { cwd } }: Call,
+  { flags, terminal }: Call,
 ): Promise<Message | undefined> {
-  const outputsOf = ({ replaces }: Flag) => replaces?.(flags) ?? [];
-  const inputsOfFlags = definitions
-    .filter((flag) => /^(?:FILE|PATH)$/.test(flag.placeholder ?? '') && outputsOf(flag).length === 0)
-    .flatMap(({ name }) => flags.all(name));
-  for (const flag of definitions)
-    for (const path of outputsOf(flag)) {
-      if ((await identityOf(absolutePath(cwd, path))) === undefined) continue;
-      const harm = (await isAmong(path, inputsOfFlags, cwd))
-        ? messages.input
-        : await harmTo(absolutePath(cwd, path), flag === baselineFlag, await isAmong(path, paths, cwd));
-      if (harm !== undefined) return message(harm, { path, flag: flag.name });
+  for (const { name, replaces } of definitions)
+    for (const path of replaces?.(flags) ?? []) {
+      const harm = await harmOfOutput(name, path, terminal);
+      if (harm !== undefined) return harm;
     }
   return undefined;
 }
 
-/** Asks each reader whether an existing file is one of its own, and returns why the file must then stay. */
-async function harmTo(absolute: string, writesBaseline: boolean, isOperand: boolean) {
-  const length = Math.min((await stat(absolute)).size, maxSearchedBytes);
-  const text = await readFirstBytes(absolute, length).then(decode, () => undefined);
-  if (looksLikeBaseline(text ?? '')) return writesBaseline ? undefined : messages.baseline;
-  const head = text?.slice(0, headBytes) ?? '';
-  // An earlier report may be replaced even if it is an operand, as in the second run of `check *`.
-  if (!writesBaseline && reportStarts.some((start) => start.test(head))) return undefined;
-  if (head !== '' && isOperand) return messages.input;
-  const names = [absolute, realPath(absolute)].map((name) => name.replaceAll('\\', '/'));
-  if (names.some((name) => isAlternativeList(name, head))) return messages.alternatives;
-  if (names.some((name) => isClusterFile(name, head))) return messages.clusterFile;
-  return writesBaseline && text?.trim() !== '' ? messages.noBaseline : undefined;
-}
-
-/** Returns why a page must not be written, if it would replace a file that the same command has just created. */
-export async function harmOfPage(
+/** Returns why the flag of this name must not write to a path, or undefined if nothing would be lost. */
+export async function harmOfOutput(
+  flag: string,
   path: string,
-  createdPaths: readonly string[],
-  cwd: string,
+  terminal: Pick<Terminal, 'cwd' | 'env'>,
 ): Promise<Message | undefined> {
-  const isCreated = await isAmong(path, createdPaths, cwd);
-  return isCreated ? message(messages.clusterFile, { path, flag: 'html' }) : undefined;
-}
-
-/** Returns whether a path leads to the same file as one of the others, by any spelling or link. */
-async function isAmong(path: string, others: readonly string[], cwd: string): Promise<boolean> {
-  const [identity, ...otherIdentities] = await Promise.all(
-    [path, ...others].map((one) => identityOf(absolutePath(cwd, one))),
+  const absolute = absolutePath(terminal.cwd, path);
+  const stats = await stat(absolute).catch(() => undefined);
+  if (!stats?.isFile() || stats.size === 0) return undefined;
+  const kind = flag === 'html' ? page : flag === 'baseline' ? baseline : report;
+  // These files are added to, and not replaced.
+  if (openDescriptorOf(absolute) !== undefined || (kind === report && isJobSummary(path, terminal)))
+    return undefined;
+  const text = await readFirstBytes(absolute, Math.min(stats.size, maxSearchedBytes)).then(
+    decode,
+    () => undefined,
   );
-  return identity !== undefined && otherIdentities.includes(identity);
-}
-
-/** Returns what identifies a regular file, or undefined for a missing file, a folder, a pipe or a device. */
-async function identityOf(absolute: string): Promise<string | undefined> {
-  const stats = await stat(absolute, { bigint: true }).catch(() => undefined);
-  if (!stats?.isFile()) return undefined;
-  // Some network drives give every file the id 0.
-  return stats.ino === 0n ? realPath(absolute) : `${stats.dev}:${stats.ino}`;
+  const isReplaceable = text !== undefined && (text.trim() === '' || kind.isOurs(text));
+  return isReplaceable ? undefined : message(kind.refusal, { path, flag });
 }

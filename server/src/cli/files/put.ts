@@ -14,13 +14,14 @@ import {
 } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { errorCodeOrMessage } from '../../files/read-text';
-import { realPath } from './location';
+import type { Terminal } from '../terminal';
+import { absolutePath, realPath } from './location';
 import { withDeferredSignals } from './signals';
 
 /**
  * Replaces the content of a file atomically, by writing a temporary file and renaming it. Keeps the mode and the
- * owner, follows symbolic links, and creates missing folders. A pipe or a device is written directly. Throws on I/O
- * errors, and leaves the file unchanged in that case.
+ * owner, follows symbolic links, and creates missing folders. A pipe or a device is written directly, and a file with
+ * hard links in place. Throws on I/O errors, and leaves the file unchanged in that case.
  */
 export async function writeFileAtomically(path: string, content: string | Uint8Array): Promise<void> {
   const oldStats = await stat(path).catch(() => undefined);
@@ -30,6 +31,9 @@ export async function writeFileAtomically(path: string, content: string | Uint8A
   // printed later, so write to the open descriptor.
   if (descriptor !== undefined) return writeFileSync(descriptor, content);
   const target = realPath(path);
+  // After a rename, the file's other names would keep the old content.
+  if (oldStats !== undefined && oldStats.nlink > 1)
+    return withDeferredSignals(() => overwrite(target, content));
   await makeFolder(dirname(target));
   const temporaryPath = join(dirname(target), `.regionwise-${randomUUID()}`);
   await withDeferredSignals(async () => {
@@ -51,7 +55,7 @@ export async function writeFileAtomically(path: string, content: string | Uint8A
 const overwriteInPlaceCodes = ['EACCES', 'EPERM', 'EROFS', 'EBUSY', 'EXDEV'];
 
 /** Returns the descriptor that already writes to this file: standard output, standard error, or N for `/dev/fd/N`. */
-function openDescriptorOf(path: string): number | undefined {
+export function openDescriptorOf(path: string): number | undefined {
   const descriptorInPath = /\/fd\/(\d{1,4})$/.exec(path)?.[1];
   return [1, 2, ...(descriptorInPath === undefined ? [] : [Number(descriptorInPath)])].find((descriptor) => {
     try {
@@ -65,6 +69,12 @@ function openDescriptorOf(path: string): number | undefined {
       return false;
     }
   });
+}
+
+/** Returns whether a path is the summary of a job in GitHub Actions, to which each writer adds its part. */
+export function isJobSummary(path: string, { cwd, env }: Pick<Terminal, 'cwd' | 'env'>): boolean {
+  const summary = env.GITHUB_STEP_SUMMARY;
+  return summary !== undefined && absolutePath(cwd, summary) === absolutePath(cwd, path);
 }
 
 /**
@@ -101,7 +111,7 @@ async function writeNew(
   await chmod(path, mode);
 }
 
-/** Overwrites a file in place, as a fallback. If the write fails, for example on a full disk, restores the old bytes. */
+/** Overwrites a file in place. If the write fails, for example on a full disk, restores the old bytes. */
 async function overwrite(path: string, content: string | Uint8Array): Promise<void> {
   const oldBytes = await readFile(path);
   const file = await open(path, 'r+');

@@ -24,11 +24,11 @@ export function filesIn(folder: string, files: readonly InputFile[], cwd: string
 export function writeNewFiles(
   files: readonly OutputFile[],
   cwd: string,
-  finish?: (createdPaths: readonly string[]) => Promise<Message | undefined>,
+  finish?: () => Promise<Message | undefined>,
 ): Promise<Message | undefined> {
   return withDrafts(files, cwd, async (drafts) => {
     const createdPaths: string[] = [];
-    const problem = (await moveIntoPlace(drafts, createdPaths)) ?? (await finish?.(createdPaths));
+    const problem = (await moveIntoPlace(drafts, createdPaths)) ?? (await finish?.());
     if (problem !== undefined) for (const path of createdPaths) await rm(path, { force: true });
     return problem;
   });

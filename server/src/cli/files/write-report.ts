@@ -7,7 +7,7 @@ import type { Call } from '../command';
 import { cliMessages } from '../messages';
 import type { OutputFile } from './drafts';
 import { absolutePath } from './location';
-import { harmOfPage } from './protected';
+import { harmOfOutput } from './protected';
 import { writeNewFiles } from './write-new';
 import { writeText } from './write-text';
 
@@ -41,9 +41,10 @@ export async function writeFilesAndPage(
   const { cwd } = terminal;
   const path = flags.text('html');
   const page = path === undefined ? undefined : { path, text: makePage() };
-  const finish = async (createdPaths: readonly string[]) =>
-    page && ((await harmOfPage(page.path, createdPaths, cwd)) ?? writePage(page.text, page.path, cwd));
-  const problem = await (files.length > 0 ? writeNewFiles(files, cwd, finish) : finish([]));
+  // The page is checked again, because its path may be that of a file that has just been created.
+  const finish = async () =>
+    page && ((await harmOfOutput('html', page.path, terminal)) ?? writePage(page.text, page.path, cwd));
+  const problem = await (files.length > 0 ? writeNewFiles(files, cwd, finish) : finish());
   if (problem !== undefined) return problem;
   for (const file of page ? [...files, page] : files)
     terminal.err(`${render(message(cliMessages.written, { path: file.path }), language)}\n`);

@@ -4,10 +4,15 @@ import { cliMessages } from '../messages';
 import { absolutePath } from './location';
 import { writeFileAtomically } from './put';
 
-/** Writes an output file. On failure, returns an error message and leaves an existing file unchanged. */
-export async function writeText(text: string, file: string, cwd: string): Promise<Message | undefined> {
+/** Writes an output file. On failure, returns an error message. The default of `write` then leaves an old file unchanged. */
+export async function writeText(
+  text: string,
+  file: string,
+  cwd: string,
+  write: (path: string, text: string) => Promise<void> = writeFileAtomically,
+): Promise<Message | undefined> {
   try {
-    await writeFileAtomically(absolutePath(cwd, file), sanitize(text));
+    await write(absolutePath(cwd, file), sanitize(text));
     return undefined;
   } catch (error) {
     // A reader that closes the pipe early, such as `head`, is not an error.

@@ -1,8 +1,10 @@
 /** This module writes the result of the `check` command to standard output and to the files of `--output`. */
 
+import { appendFile } from 'node:fs/promises';
 import { type Message, message } from '#core/base';
 import type { CheckResult } from '#core/model';
 import { type FlagValues, refuse, type UsageRefusal } from '../command';
+import { isJobSummary } from '../files/put';
 import { writeText } from '../files/write-text';
 import { splitOutput } from '../flags';
 import { cliMessages } from '../messages';
@@ -63,6 +65,7 @@ export async function deliver(
       formatCheckResult(format, result, texts, colourlessPrint),
       file,
       terminal.cwd,
+      isJobSummary(file, terminal) ? appendFile : undefined,
     );
     if (problem !== undefined) problems.push(problem);
   }
