@@ -1,5 +1,7 @@
 import { strict as assert } from 'node:assert';
+import { render } from '#core/base';
 import { connectionProblem } from '#server/cli/live/client';
+import { readEndpoint } from '#server/cli/live/endpoint';
 import { messages } from '#server/cli/live/messages';
 
 describe('an error of a live import', () => {
@@ -20,4 +22,48 @@ describe('an error of a live import', () => {
       assert.equal(connectionProblem(code), problem && messages[problem]);
     });
   }
+});
+
+// `readEndpoint` only parses, so these addresses are never contacted.
+describe('a password or a token', () => {
+  const hosts = [
+    ...['localhost', 'LOCALHOST', '127.0.0.1', '127.8.9.10', '127.1', '[::1]', '[::ffff:127.0.0.1]'].map(
+      (host) => [host, true] as const,
+    ),
+    ...[
+      'pd.invalid',
+      'localhost.invalid',
+      '127.0.0.1.invalid',
+      'my-localhost',
+      '192.0.2.127',
+      '[2001:db8::1]',
+      '[::ffff:192.0.2.1]',
+    ].map((host) => [host, false] as const),
+  ];
+  for (const [host, isLoopback] of hosts)
+    it(`goes over http to ${host} ${isLoopback ? 'always' : 'only with the flag'}`, () => {
+      for (const [flag, user, variable] of [
+        ['pd', '', 'REGIONWISE_PD_TOKEN'],
+        ['pd', 'ann@', 'REGIONWISE_PD_PASSWORD'],
+        ['prometheus', '', 'REGIONWISE_PROMETHEUS_TOKEN'],
+        ['prometheus', 'ann@', 'REGIONWISE_PROMETHEUS_PASSWORD'],
+      ] as const) {
+        const refusal = (scheme: string, allowsHttp: boolean, secret = 'hunter2') => {
+          const read = readEndpoint(
+            flag,
+            `${scheme}://${user}${host}:2379`,
+            { [variable]: secret },
+            allowsHttp,
+          );
+          return 'template' in read ? render(read, 'en') : '';
+        };
+        assert.deepEqual(
+          [refusal('https', false), refusal('http', true), refusal('http', false, '')],
+          ['', '', ''],
+        );
+        const expected = isLoopback ? /^$/ : new RegExp(`^${variable} .*https://.*--allow-http-credentials`);
+        for (const scheme of ['http', 'HTTP']) assert.match(refusal(scheme, false), expected);
+        assert.doesNotMatch(refusal('http', false), /hunter2/);
+      }
+    });
 });

@@ -19,6 +19,11 @@ const connectionFlags: readonly Flag[] = [
   valueFlag('cacert', 'FILE', tr('trust only the CAs in this file')),
   valueFlag('cert', 'FILE', tr('the client certificate')),
   valueFlag('key', 'FILE', tr('the key of the client certificate')),
+  {
+    name: 'allow-http-credentials',
+    type: 'switch',
+    about: tr('send a password or token to another machine over unencrypted http://'),
+  },
   valueFlag(
     'timeout',
     'SECONDS',

@@ -10,6 +10,9 @@ export const messages = {
   needsUser: tr(
     '{variable} is set, but the address of --{flag} has no user. Write it like https://USER@HOST.',
   ),
+  unencrypted: tr(
+    '{variable} would travel unencrypted to {address}, so nothing was sent. Use https:// or an SSH tunnel to localhost. If you trust the network, add --allow-http-credentials.',
+  ),
   needsFlag: tr('--{flag} needs {other}.'),
   needsHttps: tr('Certificates need an address that begins with https://.'),
   unreadableFile: tr('Cannot read the file of --{flag} ({reason}).'),

@@ -46,7 +46,10 @@ export async function readLive(
     checkFlagDependencies(flags, command === 'import' ? importDependencies : pdDependencies);
     const [pd, prometheus] = (['pd', 'prometheus'] as const).map((flag) => {
       const text = flags.text(flag);
-      const endpoint = text === undefined ? undefined : readEndpoint(flag, text, terminal.env);
+      const endpoint =
+        text === undefined
+          ? undefined
+          : readEndpoint(flag, text, terminal.env, flags.has('allow-http-credentials'));
       // An invalid URL gives a `Message` instead of an endpoint.
       if (endpoint !== undefined && 'template' in endpoint) throw new LiveError(endpoint);
       return endpoint;
