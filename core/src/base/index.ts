@@ -46,6 +46,7 @@ export { sanitize, sanitizeLine } from './messages/sanitize';
 export { type Result, refused } from './result';
 export { coveredText } from './secrets/in-file';
 export { withoutUrlSecrets } from './secrets/patterns/addresses';
+export { commentStart } from './secrets/patterns/comments';
 export { mapProgress, type OnStep, Preview, toEnd } from './steps';
 export { isBinary } from './text/binary';
 export { changeBetween, checkEdits, type FileChange } from './text/edit/checked-edits';

@@ -8,9 +8,9 @@ import { excerpt } from '#server/cli/text/excerpt';
 import { formatTable } from '#server/cli/text/table';
 
 /** `line` from column `from` to `to`, as it is printed. */
-function shown(line: string, from: number, to: number): string[] {
+function shown(line: string, from: number, to: number, path = 'a.yaml'): string[] {
   const range = { start: { line: 0, character: from }, end: { line: 0, character: to } };
-  const found = excerpt([line], range);
+  const found = excerpt(path, [line], range);
   assert.ok(found);
   return [found.source, found.margin + found.underline];
 }
@@ -30,6 +30,22 @@ describe('an excerpt', () => {
     assert.deepEqual(shown('\thost: x', 7, 8), ['    1 | \thost: x', '      | \t      ^']);
   });
 
+  for (const [path, line, from, to, source] of [
+    ['a.yaml', 'port: x # tiger', 0, 4, 'port: x'],
+    ['a.yaml', 'port: x # tiger', 6, 15, 'port: x'],
+    ['a.yaml', "user: ann's # 'tiger'", 0, 4, "user: ann's"],
+    ['a.yaml', 'dir: "a # b" # tiger', 0, 3, 'dir: "a # b"'],
+    ['a.yaml', 'url: http://a/#b', 0, 3, 'url: http://a/#b'],
+    ['a.yaml', 'a: 1 # regionwise: ignor', 19, 24, 'a: 1 # regionwise: ignor'],
+    ['a.json', '"a": 1, // tiger', 0, 3, '"a": 1,'],
+    ['a.toml', 'a = 1#tiger', 0, 1, 'a = 1'],
+    ['a.sql', 'SET a = 1; -- tiger', 4, 5, 'SET a = 1;'],
+    ['a.sql', 'SET a = 1 /* tiger */;', 4, 5, 'SET a = 1'],
+  ] as const)
+    it(`shows a comment only if the range begins in it: ${line} from ${from}`, () => {
+      assert.equal(shown(line, from, to, path)[0], `    1 | ${source}`);
+    });
+
   it('cuts a long line around the range', () => {
     const line = `${'a'.repeat(500)}bad${'c'.repeat(500)}`;
     const [source = '', carets = ''] = shown(line, 500, 503);
@@ -39,8 +55,8 @@ describe('an excerpt', () => {
 
   it('shows the first line of a range that spans several lines', () => {
     const range = { start: { line: 0, character: 2 }, end: { line: 3, character: 1 } };
-    assert.equal(excerpt(['ab: |', '  c'], range)?.underline, '^^^');
-    assert.equal(excerpt([], range), undefined);
+    assert.equal(excerpt('a.yaml', ['ab: |', '  c'], range)?.underline, '^^^');
+    assert.equal(excerpt('a.yaml', [], range), undefined);
   });
 
   it('passes no control characters of a file to the terminal', () => {

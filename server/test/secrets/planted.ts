@@ -1,7 +1,7 @@
 /** Drawn files with a marked secret in every place that can hold one. */
 
 import * as fc from 'fast-check';
-import { Document, isPair, isScalar, Scalar, visit } from 'yaml';
+import { Document, isCollection, isPair, isScalar, Scalar, visit } from 'yaml';
 
 /** Each part of a secret between two signs has this, so that a part is found too. */
 export const marked = /zq9/i;
@@ -13,6 +13,17 @@ const styles: readonly Scalar.Type[] = [
   Scalar.QUOTE_DOUBLE,
   Scalar.BLOCK_LITERAL,
   Scalar.BLOCK_FOLDED,
+];
+
+/** The ways in which people note a password in a comment. */
+const comments = [
+  'password: Zq9old',
+  'the password is Zq9a',
+  "Zq9a is ann's pw",
+  'ssh root/Zq9a',
+  'login ann Zq9a',
+  '密码：Zq9a',
+  '口令是Zq9a',
 ];
 
 /** Returns one of the choices. Each call draws anew. */
@@ -133,6 +144,7 @@ function manifests(pick: Pick, stage: Stage): object[] {
   const config = [
     `# password = "${word('"')}"`,
     ...(stage === 'faulty' ? [`${misspelt()} = ${toml()}`, pick(['', `password = ${word()}`])] : []),
+    `${stage === 'faulty' ? 'no-such-key = 1 ' : ''}# ${pick(comments)}`,
     '[security.encryption.master-key]',
     'type = "kms"',
     // Another master key would make the change a procedure of its own.
@@ -174,7 +186,7 @@ function manifests(pick: Pick, stage: Stage): object[] {
   ];
 }
 
-/** Writes each secret in a drawn style, and some collections in flow style. A secret that comes again is an alias. */
+/** Writes each secret in a drawn style, some collections in flow style, and secrets into comments. A secret that comes again is an alias. */
 function written(value: object, pick: Pick): string {
   const document = new Document(value, { aliasDuplicateObjects: false });
   const seen = new Map<unknown, Scalar>();
@@ -183,6 +195,8 @@ function written(value: object, pick: Pick): string {
       node.flow = path.length > 3 && pick([true, false, false, false]);
     },
     Scalar: (key, node, path) => {
+      const isInBlock = !path.some((parent) => isCollection(parent) && parent.flow);
+      if (key === 'value' && isInBlock && pick([true, false])) node.comment = ` ${pick(comments)}`;
       if (key === 'key' || !marked.test(String(node.value))) return undefined;
       const first = seen.get(node.value);
       if (first !== undefined) return document.createAlias(first);
@@ -190,7 +204,7 @@ function written(value: object, pick: Pick): string {
       node.type = node.value === 'Zq9inBraces' ? Scalar.PLAIN : pick(styles);
       const pair = path.at(-1);
       if (isPair(pair) && isScalar(pair.key) && pick([true, false, false, false]))
-        pair.key.commentBefore = ' password: Zq9old';
+        pair.key.commentBefore = ` ${pick(comments)}`;
       return undefined;
     },
   });
@@ -217,7 +231,7 @@ function plant(pick: Pick, documents: (stage: Stage) => object[]): Planted {
 /** The choices come from one seed, which a failure prints. */
 function drawn(documents: (pick: Pick, stage: Stage) => object[]): fc.Arbitrary<Planted> {
   return fc.noShrink(fc.integer()).map((seed) => {
-    const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 2000 });
+    const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 4000 });
     const pick: Pick = (choices) =>
       choices[(numbers.pop() ?? 0) % choices.length] as (typeof choices)[number];
     return plant(pick, (stage) => documents(pick, stage));

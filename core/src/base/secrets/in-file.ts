@@ -7,8 +7,9 @@ import { isToml, scalarOfFile } from '../text/toml/toml-file';
 import type { ParsedFile } from '../text/tree/node';
 import { absolute } from '../text/tree/place';
 import { type Secret, secretsIn, spansAsWritten } from './in-tree';
+import { secretsInComments } from './patterns/comments';
 import { secretsInBrokenToml } from './patterns/in-broken-toml';
-import { secretsInComments, secretsInText } from './patterns/in-text';
+import { secretsInText } from './patterns/in-text';
 import { maskText, replaceSpans, type SecretSpan } from './patterns/span';
 
 /** Returns the secrets in the values of all documents of a file. */
@@ -25,19 +26,17 @@ export function coveredText(path: string, text: string): string {
       ...spansOfMisparsedSecret(secret, text),
     ]),
     ...secretsOutsideTree(parsed),
+    ...secretsInComments(path, text),
   ];
   return replaceSpans(text, spans, maskText);
 }
 
-/**
- * Returns the secrets in comments, which the parsed values do not include. After a syntax error, the parser may have
- * skipped other text as well, so the whole text is searched.
- */
+/** Searches the whole text if the parser may have skipped some of it, as after a syntax error. */
 function secretsOutsideTree({ path, text, problems, documents }: ParsedFile): SecretSpan[] {
   // The errors of TOML are not among the file's `problems`.
   if (isToml(path) && parseToml(scalarOfFile({ path, text })).problems.length > 0)
     return secretsInBrokenToml(text);
-  return problems.length === 0 && documents.length > 0 ? secretsInComments(text) : secretsInText(text);
+  return problems.length === 0 && documents.length > 0 ? [] : secretsInText(text);
 }
 
 /**

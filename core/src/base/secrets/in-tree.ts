@@ -12,8 +12,9 @@ import type { MapNode, Pair, ScalarNode, SequenceNode, YamlNode } from '../text/
 import { absolute, sourceOf } from '../text/tree/place';
 import { scalarOffsets } from '../text/tree/scalar-offsets';
 import { asMap, asScalar, isMerge, resolve, textAt } from '../text/tree/walk';
+import { secretsInComments } from './patterns/comments';
 import { secretsInBrokenToml } from './patterns/in-broken-toml';
-import { secretsInComments, secretsInText } from './patterns/in-text';
+import { secretsInText } from './patterns/in-text';
 import { describesSecret, isPublicValue, isSecretName } from './patterns/names';
 import { maskText, mergeSpans, replaceSpans, type SecretSpan } from './patterns/span';
 
@@ -69,7 +70,7 @@ function secretsInValue(text: string, name = ''): readonly SecretSpan[] {
     return isPublicValue(text.slice(flagPrefix.length))
       ? noSecrets
       : [{ from: flagPrefix.length, to: text.length, path: [flag], isExact: true }];
-  const patternSpans = secretsInText(text);
+  const patternSpans = [...secretsInText(text), ...secretsInComments('', text)];
   // The patterns may miss secrets in an embedded file. So parse the text too if it has a secret name, `-p` or `-u`.
   const mayHaveMore = text.match(/[\w.-]+/g)?.some((word) => isSecretName(word) || /^-[pu]/.test(word));
   return patternSpans.length > 0 || mayHaveMore ? secretsInEmbeddedFile(text, name, patternSpans) : noSecrets;
@@ -223,12 +224,17 @@ function secretsInEmbeddedFile(
     .flatMap((secret) => spansAsWritten(secret, isToml));
   if (!isToml && !isYaml)
     return mergeSpans([
-      ...(toml ? secretsInBrokenToml(text) : patternSpans),
+      ...patternSpans,
+      ...(toml ? secretsInBrokenToml(text) : []),
       ...parsedSpans.map((span) => ({ ...span, isExact: false })),
     ]);
   // The spans in comments count as exact, because replacing them with a variable cannot change the meaning of the
   // text.
-  const comments = secretsInComments(text).map((span) => ({ ...span, path: ['comment'], isExact: true }));
+  const comments = secretsInComments(isToml ? '.toml' : '', text).map((span) => ({
+    ...span,
+    path: ['comment'],
+    isExact: true,
+  }));
   return mergeSpans([...parsedSpans, ...comments]);
 }
 

@@ -166,7 +166,7 @@ export function findingLines(
   const { style, language } = print;
   const colourize = style.severity[finding.severity];
   const lines = [findingTitle(path, finding, print)];
-  const sourceExcerpt = excerpt(fileLines, finding.range);
+  const sourceExcerpt = excerpt(path, fileLines, finding.range);
   if (sourceExcerpt !== undefined)
     lines.push(
       style.faint(sourceExcerpt.source),

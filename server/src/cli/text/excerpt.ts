@@ -1,4 +1,4 @@
-import { coveredText, isBinary, remembered, sanitizeLine, type TextRange } from '#core/base';
+import { commentStart, coveredText, isBinary, remembered, sanitizeLine, type TextRange } from '#core/base';
 import { padStart, width } from '#core/model';
 
 /** A line of a file with an underline, as printed below a finding. */
@@ -19,10 +19,16 @@ export function sourceLines(path: string, text: string): string[] {
   return coveredText(path, text).split(/\r\n|\n|\r/);
 }
 
-/** Returns a source line with carets below the range. For a range over several lines, returns the first line. */
-export function excerpt(lines: readonly string[], range: TextRange): LineExcerpt | undefined {
-  const line = sanitizedLine(lines, range.start.line);
-  if (line === undefined || isBinaryFile(lines)) return undefined;
+/**
+ * Returns a source line with carets below the range. For a range over several lines, returns the first line. A comment
+ * may hold a password in any words, so it is left out unless the range begins in it.
+ */
+export function excerpt(path: string, lines: readonly string[], range: TextRange): LineExcerpt | undefined {
+  const sanitized = sanitizedLine(path, lines, range.start.line);
+  if (sanitized === undefined || isBinaryFile(lines)) return undefined;
+  const { text, comment } = sanitized;
+  const line =
+    comment !== undefined && comment > range.start.character ? text.slice(0, comment).trimEnd() : text;
   const from = Math.min(range.start.character, line.length);
   const to = range.end.line === range.start.line ? Math.min(range.end.character, line.length) : line.length;
   const { visibleText, clippedLength } = clip(line, from);
@@ -37,12 +43,18 @@ export function excerpt(lines: readonly string[], range: TextRange): LineExcerpt
   };
 }
 
+/** A line that is safe to print, and the offset at which its comment begins. */
+interface SanitizedLine {
+  readonly text: string;
+  readonly comment: number | undefined;
+}
+
 /** Returns a sanitised line. The result is cached, because one line can be a whole file with thousands of findings. */
-function sanitizedLine(lines: readonly string[], index: number): string | undefined {
+function sanitizedLine(path: string, lines: readonly string[], index: number): SanitizedLine | undefined {
   const cache = lineCacheOf(lines);
   const line = lines[index];
   if (line === undefined) return undefined;
-  const sanitized = cache.get(index) ?? sanitizeLine(line);
+  const sanitized = cache.get(index) ?? { text: sanitizeLine(line), comment: commentStart(path, line) };
   cache.set(index, sanitized);
   return sanitized;
 }
@@ -50,7 +62,7 @@ function sanitizedLine(lines: readonly string[], index: number): string | undefi
 const isBinaryFile = remembered((lines: readonly string[]) => isBinary(lines.join('\n')));
 
 /** Returns the cache of a file's sanitised lines, by line index. `remembered` keeps one result for each array of lines. */
-const lineCacheOf = remembered((_: readonly string[]) => new Map<number, string>());
+const lineCacheOf = remembered((_: readonly string[]) => new Map<number, SanitizedLine>());
 
 /**
  * Clips a long line so that it begins about 40 characters before `from`. `clippedLength` is the number of characters

@@ -89,10 +89,3 @@ function valueEnd(text: string, nameOffset: number, from: number): number {
   valueLinesPattern.lastIndex = from;
   return from + (valueLinesPattern.exec(text)?.[0].length ?? 0);
 }
-
-/** Returns the secrets in the comments of YAML or TOML, such as an old password that was commented out. */
-export function secretsInComments(text: string): SecretSpan[] {
-  return [...text.matchAll(/(?<!\S)#.*/g)].flatMap(({ 0: comment, index }) =>
-    secretsInText(comment).map((span) => ({ ...span, from: index + span.from, to: index + span.to })),
-  );
-}
