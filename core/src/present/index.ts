@@ -133,4 +133,5 @@ export {
   summaryMarkdown,
   summaryParagraphs,
   tableMarkdown,
+  withNamesAsText,
 } from './summary-markdown';

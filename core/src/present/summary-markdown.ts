@@ -60,16 +60,29 @@ export function summaryParagraphs(
       joinParagraphs([`**${inlineMarkdown(title)}**`, ...partMarkdown(part)]),
     ),
     ...sections.map((section) => sectionMarkdown(section, language)),
-  ].filter((paragraph) => paragraph !== '');
+  ]
+    .filter((paragraph) => paragraph !== '')
+    .map((paragraph) => withNamesAsText(paragraph, [...subject, ...(summary.names ?? [])]));
 }
+
+/** Matches a code span of a message. It stands apart from words, unlike the backticks within a name. */
+const codeSpan = /(?<![\w`\\])`(?! )[^`|\n]+(?<! )`(?![\w`])/g;
+const markup = /[\\`*_~[\]<>|#]|&(?=#?\w+;)/g;
+const codeSpanOrMarkup = new RegExp(`${codeSpan.source}|${markup.source}`, 'g');
+const codeBlockOrSpan = new RegExp(String.raw`^(\x60{3,})[^]*?^\1$|${codeSpan.source}`, 'gm');
 
 /**
  * Returns a text as one line of Markdown. Code spans in backticks are kept and all other markup is escaped, so that a
  * name from a file cannot inject Markdown.
  */
 export function inlineMarkdown(text: string): string {
-  return sanitizeLine(text).replace(/`[^`|]+`|[\\`*_~[\]<>|#]/g, (match) =>
-    match.length > 1 ? match : `\\${match}`,
+  return sanitizeLine(text).replace(codeSpanOrMarkup, (match) => (match.length > 1 ? match : `\\${match}`));
+}
+
+/** Escapes the code spans that are parts of these names. `inlineMarkdown` cannot tell them from those of a message. */
+export function withNamesAsText(markdown: string, names: readonly string[]): string {
+  return markdown.replace(codeBlockOrSpan, (code) =>
+    names.some((name) => name.includes(code)) ? code.replace(markup, '\\$&') : code,
   );
 }
 

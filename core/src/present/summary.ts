@@ -16,6 +16,8 @@ export interface Summary {
   readonly settled?: readonly Topic[] | undefined;
   /** A few short texts that say what the answer is about: the cluster, unless its path names it, and that path last. */
   readonly subject: readonly string[];
+  /** The names of the clusters and their files, if `subject` lacks them. Markdown prints them as text. */
+  readonly names?: readonly string[];
   /** The file of the cluster, if the answer is about only one. */
   readonly path?: string | undefined;
   /** The differences of a change, as lines that begin with `+`, `-` or `~`. */

@@ -75,3 +75,12 @@ describe('a summary as Markdown', () => {
     assert.equal(codeBlock(['echo "```"']), '````sh\necho "```"\n````');
   });
 });
+
+describe('a code span of a message', () => {
+  for (const text of ['Set `workload.qps`.', '(`a`, `b c`)', '请设置`--data`。'])
+    it(`stays code: ${text}`, () => assert.equal(inlineMarkdown(text), text));
+
+  it('is not paired with the backtick of a name', () => {
+    assert.equal(inlineMarkdown('Cluster `a: set `--data`.'), 'Cluster \\`a: set `--data`.');
+  });
+});

@@ -2,7 +2,7 @@
 
 import type { Language } from '#core/base';
 import { chosenRemedy, type Remedy, type RemedyKind, type SizeResult } from '#core/model';
-import { inlineMarkdown, reasonMarkdown, tableMarkdown } from '#core/present';
+import { inlineMarkdown, reasonMarkdown, tableMarkdown, withNamesAsText } from '#core/present';
 import { type RequestBlock, requestOf } from './request/content';
 
 /** Returns the request for one remedy. `chosen` is the remedy or its kind. */
@@ -27,5 +27,5 @@ export function purchaseRequest(
     ...order.map(markdownOf),
     ...sections.flatMap(({ heading, blocks }) => [`## ${heading}`, ...blocks.map(markdownOf)]),
   ];
-  return `${paragraphs.join('\n\n')}\n`;
+  return withNamesAsText(`${paragraphs.join('\n\n')}\n`, [size.cluster, size.path]);
 }

@@ -35,6 +35,7 @@ export function allClustersSummary(result: OverviewResult, options: OverviewSumm
   return {
     outcome,
     subject,
+    names: clusters.flatMap(({ name, path }) => [name, path]),
     table: clustersTable(result, language),
     keyFigures: () => allClustersFigures(result),
     statements: [
