@@ -1,5 +1,5 @@
 name: Regionwise
-description: Finds the mistakes in TiDB topologies and manifests, and notes them on the pull request's lines.
+description: Finds the mistakes in TiDB topologies and manifests, notes them on the pull request's lines, and lists them in the job's summary.
 author: Regionwise
 branding:
   icon: shield
@@ -44,12 +44,16 @@ runs:
         REGIONWISE: ${{ github.action_path }}/server/bin/regionwise.mjs
       run: |
         read -r -a paths <<<"${PATHS//[$'\r\n']/ }"
-        flags=(--format github)
+        flags=(--format github --output "markdown=$GITHUB_STEP_SUMMARY")
         if test -n "$FAIL_ON"; then flags+=(--fail-on "$FAIL_ON"); fi
         if test -n "$CLUSTER_VERSION"; then flags+=(--cluster-version "$CLUSTER_VERSION"); fi
         if test -n "$BASELINE"; then flags+=(--baseline "$BASELINE"); fi
         if test -n "$SARIF"; then flags+=(--output "sarif=$SARIF"); fi
-        node "$REGIONWISE" check "${paths[@]}" "${flags[@]}"
+        code=0
+        node "$REGIONWISE" check "${paths[@]}" "${flags[@]}" || code=$?
+        # GitHub shows only ten annotations of each severity, so the log gets the count from the summary.
+        sed -n 's/^\*\*Regionwise\*\*/Regionwise/p' "$GITHUB_STEP_SUMMARY"
+        exit "$code"
     - name: Write the overview
       if: ${{ !cancelled() && inputs.overview == 'true' }}
       shell: bash

@@ -40,8 +40,13 @@ describe('what runs the command in pipelines', () => {
         name.toUpperCase().replaceAll('-', '_'),
         input.default,
       ]);
-      const values = Object.entries({ ...Object.fromEntries(defaults), ...inputs });
+      const values = Object.entries({
+        ...Object.fromEntries(defaults),
+        GITHUB_STEP_SUMMARY: 'summary.md',
+        ...inputs,
+      });
       const settings = values.map(([name, value]) => `${name}='${value}'`).join('\n');
+      desk.write({ 'summary.md': '' });
       // The step calls the door of the checkout; here it is the bundle of these tests.
       const done = desk.shell(`${settings}\nnode() { shift; regionwise "$@"; }\n${script}`, {
         shell: 'bash',
@@ -54,6 +59,24 @@ describe('what runs the command in pipelines', () => {
       }
     });
   }
+
+  it('the action lists more findings in the summary than GitHub annotates, and counts them in the log', () => {
+    const names = Array.from({ length: 12 }, (_, index) => `c${index}/topology.yaml`);
+    const checkout = new Desk().write({
+      ...Object.fromEntries(names.map((name) => [name, 'tikv_servers: ['])),
+      'summary.md': 'earlier\n',
+    });
+    const done = checkout.shell(
+      `set -eo pipefail; export PATHS=. GITHUB_STEP_SUMMARY=summary.md\nnode() { shift; regionwise "$@"; }\n${script}`,
+      { shell: 'bash' },
+    );
+    assert.equal(done.code, 1, done.err);
+    assert.match(done.out, /\nRegionwise: 12 errors · 12 files\n$/);
+    const summary = readFileSync(join(checkout.folder, 'summary.md'), 'utf8');
+    assert.ok(summary.startsWith('earlier\n'));
+    for (const name of names) assert.ok(summary.includes(`### ${name}\n`), name);
+    checkout.clear();
+  });
 
   const overviews = [
     ['.', '', 0, /^earlier\n.*\| a .*\| b /s],
