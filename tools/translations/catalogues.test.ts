@@ -11,6 +11,7 @@ const isHan = /\p{Script=Han}/u;
 /** These files read what people type in Chinese, or what an earlier release wrote. They print no Chinese. */
 const readersOfChinese = [
   'core/src/base/messages/chinese.ts',
+  'core/src/base/secrets/in-comments.ts',
   'core/src/base/units/bit-rates.ts',
   'core/src/base/units/day.ts',
   'core/src/base/units/dimension.ts',
@@ -34,6 +35,7 @@ const readersOfChinese = [
   'core/src/input/import/history/csv/used-series.ts',
   'core/src/input/import/schema/size-sums.ts',
   'core/src/model/results/width.ts',
+  'server/src/cli/files/protected.ts',
   'server/src/report/markup.ts',
 ];
 

@@ -44,9 +44,9 @@ export { asClause, commaList, joinList, listOf, punctuation } from './messages/p
 export { rendered, type Unrendered } from './messages/rendered';
 export { sanitize, sanitizeLine } from './messages/sanitize';
 export { type Result, refused } from './result';
+export { commentStart } from './secrets/in-comments';
 export { coveredText } from './secrets/in-file';
 export { withoutUrlSecrets } from './secrets/patterns/addresses';
-export { commentStart } from './secrets/patterns/comments';
 export { mapProgress, type OnStep, Preview, toEnd } from './steps';
 export { isBinary } from './text/binary';
 export { changeBetween, checkEdits, type FileChange } from './text/edit/checked-edits';

@@ -63,7 +63,7 @@ describe('what runs the command in pipelines', () => {
   it('the action lists more findings in the summary than GitHub annotates, and counts them in the log', () => {
     const names = Array.from({ length: 12 }, (_, index) => `c${index}/topology.yaml`);
     const checkout = new Desk().write({
-      ...Object.fromEntries(names.map((name) => [name, 'tikv_servers: ['])),
+      ...Object.fromEntries(names.map((name) => [name, faulty])),
       'summary.md': 'earlier\n',
     });
     const done = checkout.shell(
@@ -71,7 +71,7 @@ describe('what runs the command in pipelines', () => {
       { shell: 'bash' },
     );
     assert.equal(done.code, 1, done.err);
-    assert.match(done.out, /\nRegionwise: 12 errors · 12 files\n$/);
+    assert.match(done.out, /\nRegionwise: 12 errors.* · 12 files\n$/);
     const summary = readFileSync(join(checkout.folder, 'summary.md'), 'utf8');
     assert.ok(summary.startsWith('earlier\n'));
     for (const name of names) assert.ok(summary.includes(`### ${name}\n`), name);

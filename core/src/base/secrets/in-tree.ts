@@ -12,7 +12,7 @@ import type { MapNode, Pair, ScalarNode, SequenceNode, YamlNode } from '../text/
 import { absolute, sourceOf } from '../text/tree/place';
 import { scalarOffsets } from '../text/tree/scalar-offsets';
 import { asMap, asScalar, isMerge, resolve, textAt } from '../text/tree/walk';
-import { secretsInComments } from './patterns/comments';
+import { secretsInComments } from './in-comments';
 import { secretsInBrokenToml } from './patterns/in-broken-toml';
 import { secretsInText } from './patterns/in-text';
 import { describesSecret, isPublicValue, isSecretName } from './patterns/names';

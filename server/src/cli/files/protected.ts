@@ -55,16 +55,12 @@ function isReport(text: string): boolean {
 
 const page: OutputKind = {
   isOurs: (text) => pageStart.test(text),
-  refusal: tr(
-    '{path} is not a page of Regionwise, so nothing was written. Give --{flag} a new file, or delete this one first.',
-  ),
+  refusal: tr('{path} is not a page of Regionwise, so nothing was written. Give --{flag} another file.'),
 };
 
 const report: OutputKind = {
   isOurs: (text) => isReport(text) || page.isOurs(text),
-  refusal: tr(
-    '{path} is not a report of Regionwise, so nothing was written. Give --{flag} a new file, or delete this one first.',
-  ),
+  refusal: tr('{path} is not a report of Regionwise, so nothing was written. Give --{flag} another file.'),
 };
 
 const baseline: OutputKind = {

@@ -1,10 +1,10 @@
 /** Finds comments, and the secrets in them. Those may stand in free words, as in `# root's password is tiger`. */
 
-import { isToml } from '../../text/toml/toml-file';
-import { isSql } from '../../text/yaml/directives';
-import { inexactSpan, secretsInText } from './in-text';
-import { isSecretName } from './names';
-import type { SecretSpan } from './span';
+import { isToml } from '../text/toml/toml-file';
+import { isSql } from '../text/yaml/directives';
+import { inexactSpan, secretsInText } from './patterns/in-text';
+import { isSecretName } from './patterns/names';
+import type { SecretSpan } from './patterns/span';
 
 /** Matches a text in quotes, which holds no comment. A quote before a comment may close a text of several lines. */
 const quoted = String.raw`(?<!\w)(?!.[,\]}]* +#)(?:"(?:\\.|[^"\\]){0,1000}"|'[^']{0,1000}')`;
