@@ -3,6 +3,7 @@ import { render } from '#core/base';
 import { connectionProblem } from '#server/cli/live/client';
 import { readEndpoint } from '#server/cli/live/endpoint';
 import { messages } from '#server/cli/live/messages';
+import { runInProcess } from './in-process';
 
 describe('an error of a live import', () => {
   for (const [code, problem] of [
@@ -65,5 +66,17 @@ describe('a password or a token', () => {
         for (const scheme of ['http', 'HTTP']) assert.match(refusal(scheme, false), expected);
         assert.doesNotMatch(refusal('http', false), /hunter2/);
       }
+    });
+});
+
+describe('--allow-http-credentials', () => {
+  for (const command of ['import', 'why', 'maintenance --stop zone=z1'])
+    it(`lifts the refusal of ${command}`, async () => {
+      // A certificate with an http address is refused next, so no run gets as far as a connection.
+      const line = `${command} --pd http://pd.invalid --cacert ca.pem`;
+      const errorOf = async (text: string) =>
+        (await runInProcess({ args: text.split(' '), cwd: '.', env: { REGIONWISE_PD_TOKEN: 'a' } })).err;
+      assert.match(await errorOf(line), /would travel unencrypted/);
+      assert.match(await errorOf(`${line} --allow-http-credentials`), /Certificates need an address/);
     });
 });
