@@ -130,6 +130,29 @@ describe('what runs the command in pipelines', () => {
     });
   }
 
+  for (const { name, run } of action.runs.steps.slice(1))
+    it(`the action leaves out its own folder in the step “${name}”`, () => {
+      const checkout = new Desk().write({
+        'a.yaml': topologyText(3, 3),
+        'tools/regionwise/action.yml': readFileSync('action.yml'),
+        'tools/regionwise/samples/faulty/topology.yaml': faulty,
+      });
+      const done = checkout.shell(
+        [
+          'git init -q && git add . && git -c user.name=test -c user.email= commit -qm today',
+          'PATHS=. CHANGE_FROM=HEAD LINK_BASE=blob/ GITHUB_STEP_SUMMARY=summary.md',
+          'node() { shift; regionwise "$@"; }',
+          run,
+        ].join('\n'),
+        { shell: 'bash' },
+      );
+      assert.equal(done.code, 0, done.err);
+      const summary = readFileSync(join(checkout.folder, 'summary.md'), 'utf8');
+      assert.notEqual(summary, '');
+      assert.doesNotMatch(done.err + summary, /faulty/);
+      checkout.clear();
+    });
+
   it('pre-commit finds its entries in what npm packs', () => {
     const hooks: readonly { readonly entry: string }[] = parse(
       readFileSync('.pre-commit-hooks.yaml', 'utf8'),

@@ -1,6 +1,6 @@
 /** Finds the files that an operand names, and searches folders for possible input files. */
 
-import { readdir, stat } from 'node:fs/promises';
+import { readdir, readFile, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { type Message, message, nearest } from '#core/base';
 import { isSearchedFolder } from '#core/workspace';
@@ -67,7 +67,7 @@ async function walk(
       if (isCandidate === 'other-form') expansion.otherForm ??= path;
       else if (isCandidate) expansion.files.push(path);
       else if (isYamlName(name)) expansion.hasUnrelatedYaml = true;
-    } else if (isSearchedFolder(name)) {
+    } else if (isSearchedFolder(name) && !(await isCopyOfRegionwise(path))) {
       try {
         await walk(path, await listFolderEntries(path, true), expansion);
       } catch (error) {
@@ -75,6 +75,11 @@ async function walk(
       }
     }
   }
+}
+
+/** Returns whether a folder holds Regionwise's own Action. Its samples and tests are not the user's clusters. */
+async function isCopyOfRegionwise(folder: string): Promise<boolean> {
+  return /^name: Regionwise$/m.test(await readFile(join(folder, 'action.yml'), 'utf8').catch(() => ''));
 }
 
 /** Returns the message for a missing path, and suggests a similar name from the same folder. */
