@@ -29,8 +29,9 @@ type AutomaticJob =
 type SpecificParams<W extends AutomaticJob> = Omit<JobParamsOf<W>, 'path' | 'language'>;
 
 /**
- * Returns the worker's answer once typing has paused. The answer is cached per reading. While the text has a syntax
- * error, returns the last answer instead. Returns undefined if the client cancels during the wait.
+ * Returns the worker's answer once typing has paused and the related files have been read. The answer is cached per
+ * reading. While the text has a syntax error, returns the last answer instead. Returns undefined if the client cancels
+ * during the wait.
  */
 export async function answerWhenIdle<W extends AutomaticJob>(
   session: Session,
@@ -41,6 +42,9 @@ export async function answerWhenIdle<W extends AutomaticJob>(
 ): Promise<JobAnswerOf<W> | undefined> {
   for (;;) {
     if (!document.currentReading?.hasSyntaxError) await typingPause(session);
+    // The status asks without a request, and so does not pass the gate. An edit may also have named another file.
+    if (!token.isCancellationRequested && session.documents.startLoading(document))
+      await session.documents.readWhenLoaded(document);
     if (token.isCancellationRequested) return undefined;
     const reading = session.documents.read(document);
     if (reading.hasSyntaxError) return lastAnswer(document, job, params);

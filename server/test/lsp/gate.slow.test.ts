@@ -35,6 +35,47 @@ describe('language server: a request right after a document is opened', () => {
   }
 });
 
+describe('language server: the verdict in the status', () => {
+  const folder = 'file:///slow/';
+  const files = new Map([
+    [`${folder}topology.yaml`, healthy],
+    // Three TiDB cannot serve a million queries a second.
+    [
+      `${folder}topology.plan.yaml`,
+      'workload: { data: 10 GB, qps: 1000k }\nhardware: { default: { cpu: 4 } }\n',
+    ],
+  ]);
+  const rows = [
+    ['topology.yaml', 'topology.plan.yaml'],
+    ['topology.yaml', 'state/store.json'],
+    ['topology.yaml', '.regionwise.yaml'],
+    ['topology.plan.yaml', 'state/store.json'],
+  ];
+  for (const [opened, slow] of rows)
+    it(`of ${opened} waits for ${slow}`, async () => {
+      let release = () => {};
+      const held = new Promise<void>((resolve) => {
+        release = resolve;
+      });
+      const client = await LanguageClient.ready({
+        files,
+        initializationOptions: { showsVerdict: true },
+        beforeRead: (uri) => (uri === folder + slow ? held : undefined),
+      });
+      const uri = client.openAt(folder + opened, files.get(folder + opened) ?? '');
+      const headlinesOf = (of: string) =>
+        client.status.flatMap((one) => (one.uri === of && one.headline) || []);
+      // The verdict on a file that is opened later would come second, if the first did not wait.
+      const other = client.openAt('file:///other/topology.yaml', healthy);
+      await client.until(() => headlinesOf(other)[0]);
+      await client.request('regionwise/report', { uri: other });
+      assert.deepEqual(headlinesOf(uri), []);
+      release();
+      assert.match(await client.until(() => headlinesOf(uri)[0]), /^✕/);
+      await client.stop();
+    });
+});
+
 describe('a plan whose read takes too long', () => {
   it('counts as unreadable until it arrives', async () => {
     const timers: (() => void)[] = [];

@@ -17,7 +17,11 @@ describe('a verdict during a burst of 200 edits', () => {
           nowMs: () => nowMs,
           after: (ms: number, task: () => void) => timers.push({ atMs: nowMs + ms, task }),
         },
-        documents: { all: () => Object.values(open), read: () => read.add(version) && {} },
+        documents: {
+          all: () => Object.values(open),
+          read: () => read.add(version) && {},
+          startLoading: () => false,
+        },
         client: {},
         settings: { of: () => ({ language: 'en' }) },
         jobRunner: { run: async () => judged.push(version) },
