@@ -1,11 +1,12 @@
-import { type ExtensionContext, commands as editorCommands, l10n, type Uri, workspace } from 'vscode';
+import { type ExtensionContext, commands as editorCommands, l10n, Uri, workspace } from 'vscode';
 import { parseMaintenanceArguments } from '../../server/src/protocol/read-failure';
 import { askEditCommand, type EditQuestion } from '../../server/src/protocol/report-action';
 import { readPlace } from '../../server/src/protocol/report-place';
-import { applyFixCommand, commands } from '../../server/src/protocol/requests';
+import { applyFixCommand, commands, simulateRequest } from '../../server/src/protocol/requests';
 import { editorHost, readHistoryCommand } from '../webview/acts/editor-host';
 import { ChangePanels } from '../webview/change-panels';
 import { FormPanel } from '../webview/form/panel';
+import type { Answer } from '../webview/host';
 import { ImportPanel } from '../webview/import-panel';
 import { ReportPanel } from '../webview/panel';
 import { type CreateClient, ServerConnection } from './client';
@@ -53,8 +54,12 @@ import { whenTopologyAppears } from './watch';
 export function activateRegionwise(context: ExtensionContext, createClient: CreateClient): void {
   // The outcomes of simulations, which are drawn into the editors.
   const outcomes: Outcomes = new Outcomes({
-    rerunsAutomatically: (uri) => reports.rerunsAutomatically(uri),
-    rerun: (uri, outcome) => void simulate(services, uri, outcome),
+    passToReport: (uri) => reports.refreshSimulation(uri),
+    request: (params, signal) =>
+      reports.request<Answer | null>(simulateRequest, params, signal).catch((error: unknown) => {
+        if (!signal.aborted) session.output.error(String(error));
+        return null;
+      }),
   });
   const status = new TopologyStatus(outcomes);
   const notes = new SectionNotes();
@@ -65,6 +70,8 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     (params) => {
       status.update(params);
       reports.onAnalysed(params.uri);
+      // The server also sees the files outside the workspace, and sends a status if one of them has changed.
+      outcomes.inputChanged(Uri.parse(params.uri));
     },
     (document, lenses) => {
       // The server has sent the lenses of a document. Some are also shown as notes after a section's first line, but

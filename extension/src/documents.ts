@@ -39,3 +39,21 @@ export function uriArgument(argument: unknown): Uri | undefined {
   if (argument instanceof Uri) return argument;
   return typeof argument === 'string' && argument !== '' ? Uri.parse(argument) : undefined;
 }
+
+/** The glob of the files that may be read with a cluster. */
+export const inputFiles = '**/*.{yaml,yml,json,sql,txt}';
+
+/**
+ * Returns true if a file may belong to a topology: it is in the same folder or a direct subfolder, or it is a
+ * settings file in a folder above.
+ */
+export function isNear(topology: Uri, file: Uri): boolean {
+  const folderOf = (path: string) => path.slice(0, path.lastIndexOf('/'));
+  const [topologyFolder, fileFolder] = [folderOf(topology.path), folderOf(file.path)];
+  const isSettings = /\/\.regionwise\.ya?ml$/.test(file.path);
+  return (
+    topologyFolder === fileFolder ||
+    topologyFolder === folderOf(fileFolder) ||
+    (isSettings && topologyFolder.startsWith(`${fileFolder}/`))
+  );
+}

@@ -12,13 +12,15 @@ import {
   workspace,
 } from 'vscode';
 import type { SimulatedDown } from '../../server/src/protocol/clusters';
-import type { OutcomeLine, ShownSimulations } from '../../server/src/protocol/requests';
+import type { OutcomeLine, ShownSimulations, SimulateParams } from '../../server/src/protocol/requests';
 import type { RunCaption } from '../../server/src/protocol/run-caption';
-import { failedParts, runName, takesDown } from '../../server/src/protocol/run-name';
+import { failedParts, takesDown } from '../../server/src/protocol/run-name';
 import { hintsAt, type RunStory, type SectionLenses } from '../../server/src/protocol/run-story';
 import type { Answer } from '../webview/host';
 import { type Badge, Badges } from './after-line';
+import { inputFiles, isNear, isSupportedDocument } from './documents';
 import { moveMarks } from './marks';
+import { type Rerunner, Reruns } from './reruns';
 
 /** The colour of a line's annotation, by the state of the line's instance after a simulation. */
 const statusByState: Readonly<Record<OutcomeLine['state'], Badge['status']>> = {
@@ -51,23 +53,20 @@ interface DrawnSimulation {
   readonly files: ReadonlyMap<string, AnnotatedFile>;
   /** The index of the step that is shown. Undefined for the end. */
   step?: number | undefined;
-  /** True if the text has changed and the failure is not simulated again, so that the annotations would be wrong. */
-  outdated: boolean;
+  /** The URIs of the files that the simulation has read so far. A run that fails may name fewer of them. */
+  readonly inputs: ReadonlySet<string>;
   /** The JSON of the last simulation to whose failed machine the editors have scrolled. */
   readonly scrolledFor: string | undefined;
 }
 
-/** Simulates a failure again after its topology has changed. */
-export interface Rerunner {
-  /** Returns true if the failure is simulated again automatically, because its report is visible. */
-  readonly rerunsAutomatically: (uri: Uri) => boolean;
-  readonly rerun: (uri: Uri, failure: ShownSimulations) => void;
+/** What `Outcomes` needs to simulate again. */
+export interface Simulator extends Pick<Rerunner, 'passToReport'> {
+  request(params: SimulateParams, signal: AbortSignal): Promise<Answer | null>;
 }
 
 /**
- * Draws the outcome of a simulation after the line of each instance. During edits, the annotations follow their lines
- * until the failure is simulated again. If no rerun is coming, they are hidden and the user is told. They return if the
- * edit is undone.
+ * Owns the simulations and maintenance plans that are shown in the files, and draws their outcome after the line of each
+ * instance. It runs them again whenever one of their inputs changes. Meanwhile, the annotations follow their lines.
  */
 export class Outcomes implements Disposable {
   /** The drawn simulations, by the URI of the topology. */
@@ -85,17 +84,39 @@ export class Outcomes implements Disposable {
   private readonly stepChanges = new EventEmitter<void>();
   readonly onDidChangeStep = this.stepChanges.event;
 
-  constructor(private readonly rerunner: Rerunner) {
+  private readonly reruns: Reruns;
+
+  constructor(private readonly simulator: Simulator) {
+    this.reruns = new Reruns({
+      passToReport: (topology) => simulator.passToReport(topology),
+      rerun: (topology, signal) => this.rerun(topology, signal),
+    });
+    const watcher = workspace.createFileSystemWatcher(inputFiles);
     this.subscriptions = [
       this.changes,
       this.stepChanges,
       this.badges,
       this.faded,
+      watcher,
+      ...[watcher.onDidCreate, watcher.onDidChange, watcher.onDidDelete].map((on) =>
+        on((uri) => this.inputChanged(uri)),
+      ),
       window.onDidChangeVisibleTextEditors(() => this.redraw()),
       workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
-        if (contentChanges.length > 0) this.onEdit(document);
+        if (contentChanges.length > 0 && isSupportedDocument(document)) this.onEdit(document);
       }),
     ];
+  }
+
+  /** Runs the simulations again that have read a file, or may read it now. */
+  inputChanged(file: Uri): void {
+    for (const [topology, { uri, inputs }] of this.drawn)
+      if (inputs.has(file.toString()) || isNear(uri, file)) this.reruns.changed(topology);
+  }
+
+  /** Finishes the work on a topology's simulation that the report may have left undone. */
+  leftByReport(uri: Uri): void {
+    this.reruns.leftByReport(uri.toString());
   }
 
   /** Returns the failure that is drawn for a topology. */
@@ -106,7 +127,9 @@ export class Outcomes implements Disposable {
   /** Returns the displayed failure if it takes nodes down, so that more failed nodes can be added to it. */
   extendableFailureOf(uri: Uri): ShownSimulations | undefined {
     const drawn = this.drawn.get(uri.toString());
-    return drawn && !drawn.outdated && takesDown(drawn.failure) ? drawn.failure : undefined;
+    return drawn && (drawn.isPending || drawn.answer.caption) && takesDown(drawn.failure)
+      ? drawn.failure
+      : undefined;
   }
 
   /** Returns the topologies that have a simulation. */
@@ -116,8 +139,7 @@ export class Outcomes implements Disposable {
 
   /** Returns the caption of the displayed simulation of a topology. */
   captionOf(uri: Uri): RunCaption | undefined {
-    const drawn = this.drawn.get(uri.toString());
-    return drawn?.outdated ? undefined : drawn?.answer.caption;
+    return this.drawn.get(uri.toString())?.answer.caption;
   }
 
   /** Returns the displayed simulation that a file belongs to, with the index of its step. */
@@ -128,7 +150,7 @@ export class Outcomes implements Disposable {
       [...this.drawn.values()].find(
         ({ answer, files }) => files.has(file.toString()) || answer.sources?.some(isFile),
       );
-    const story = drawn?.outdated ? undefined : drawn?.answer.story;
+    const story = drawn?.answer.story;
     const last = (story?.steps.length ?? 0) - 1;
     return drawn && story && { topology: drawn.uri, story, step: Math.min(drawn.step ?? last, last) };
   }
@@ -144,7 +166,7 @@ export class Outcomes implements Disposable {
   /** Returns what is down in each displayed simulation. */
   simulated(): SimulatedDown[] {
     return [...this.drawn.values()]
-      .filter(({ outdated }) => !outdated)
+      .filter(({ isPending, answer }) => isPending || answer.caption)
       .map(({ uri, failure, answer, isPending }) => {
         const { caption, lines = [] } = isPending ? {} : answer;
         return {
@@ -158,18 +180,16 @@ export class Outcomes implements Disposable {
       });
   }
 
-  /** Draws the answer of a simulation, or without `answer` waits for it. */
+  /** Draws the report's answer for a simulation, or without `answer` waits for it. */
   draw(uri: Uri, failure: ShownSimulations, answer?: Answer): void {
-    const last = this.drawn.get(uri.toString());
-    const empty = { uri, answer: {}, files: new Map(), outdated: false, scrolledFor: undefined };
-    this.drawn.set(
-      uri.toString(),
-      answer
-        ? this.answered(uri, failure, answer)
-        : { ...(last?.outdated === false ? last : empty), failure, isPending: true },
+    const key = uri.toString();
+    const last = this.drawn.get(key);
+    if (answer === undefined) this.reruns.begunInReport(key);
+    else if (JSON.stringify(failure) !== JSON.stringify(last?.failure)) this.reruns.cancel(key);
+    const empty = { uri, answer: {}, files: new Map(), inputs: new Set([key]), scrolledFor: undefined };
+    this.show(
+      answer ? this.answered(uri, failure, answer) : { ...(last ?? empty), failure, isPending: true },
     );
-    this.redraw();
-    this.changes.fire(uri);
   }
 
   /** Shows one step of the drawn simulation, or without `step` its end. */
@@ -182,18 +202,21 @@ export class Outcomes implements Disposable {
   }
 
   clear(uri: Uri): void {
+    this.reruns.cancel(uri.toString());
     if (!this.drawn.delete(uri.toString())) return;
     this.redraw();
     this.changes.fire(uri);
   }
 
   dispose(): void {
+    for (const topology of this.drawn.keys()) this.reruns.cancel(topology);
     for (const each of this.subscriptions) each.dispose();
   }
 
   /** Records the texts that an answer is about, and scrolls to what has failed. */
-  private answered(uri: Uri, failure: ShownSimulations, answer: Answer): DrawnSimulation {
-    const { lines = [], stepLines = [], story } = answer;
+  private answered(uri: Uri, failure: ShownSimulations, answer: Partial<Answer>): DrawnSimulation {
+    const { lines = [], stepLines = [], story, sources = [] } = answer;
+    const last = this.drawn.get(uri.toString());
     const allLines = [...lines, ...stepLines.flat()];
     const marks = [
       ...allLines,
@@ -201,14 +224,13 @@ export class Outcomes implements Disposable {
       ...(story?.steps.flatMap(({ sections }) => sections) ?? []),
     ];
     const files = new Map<string, AnnotatedFile>();
-    // Track the scenario file too, because editing it also makes the annotations outdated.
     const scenario = failure.scenario === undefined ? [] : [Uri.parse(failure.scenario).toString()];
     for (const file of new Set([...marks.map((mark) => fileOf(mark, uri)), ...scenario])) {
       const text = workspace.textDocuments.find((each) => each.uri.toString() === file)?.getText();
       files.set(file, text === undefined ? {} : { simulatedText: text, textNow: text });
     }
     // Only the first answer scrolls. Later ones follow edits, and must not move the text that is being typed.
-    const before = this.drawn.get(uri.toString())?.scrolledFor;
+    const before = last?.scrolledFor;
     const scrolledFor = lines.length > 0 ? JSON.stringify(failure) : before;
     if (scrolledFor !== before)
       for (const file of files.keys())
@@ -217,39 +239,35 @@ export class Outcomes implements Disposable {
             file,
             allLines.filter((line) => fileOf(line, uri) === file),
           );
-    return { uri, failure, answer, isPending: false, files, outdated: false, scrolledFor };
+    const read = [uri.toString(), ...scenario, ...sources.map((source) => Uri.parse(source).toString())];
+    const inputs = new Set([...(last?.inputs ?? []), ...read]);
+    return { uri, failure, answer, isPending: false, files, inputs, scrolledFor };
   }
 
-  /** Records an edit, and hides or restores the affected annotations. */
+  /** VS Code itself moves the annotations along with their lines, so an edit needs no redrawing. */
   private onEdit(document: TextDocument): void {
-    const text = document.getText();
-    let hasOutdatedChanged = false;
-    for (const drawn of this.drawn.values()) {
-      const annotations = drawn.files.get(document.uri.toString());
-      if (annotations === undefined) continue;
-      annotations.textNow = text;
-      const isTextUnchanged = [...drawn.files.values()].every((file) => file.textNow === file.simulatedText);
-      const wasOutdated = drawn.outdated;
-      drawn.outdated = !isTextUnchanged && !this.rerunner.rerunsAutomatically(drawn.uri);
-      if (drawn.outdated !== wasOutdated) {
-        hasOutdatedChanged = true;
-        this.changes.fire(drawn.uri);
-      }
-      if (drawn.outdated && !wasOutdated) void this.warnOutdated(drawn);
+    for (const { files } of this.drawn.values()) {
+      const annotated = files.get(document.uri.toString());
+      if (annotated) annotated.textNow = document.getText();
     }
-    // Redraw only if annotations were hidden or restored. VS Code itself moves them along with their lines.
-    if (hasOutdatedChanged) this.redraw();
+    this.inputChanged(document.uri);
   }
 
-  private async warnOutdated({ uri, failure, answer: { caption } }: DrawnSimulation): Promise<void> {
-    const againLabel = l10n.t('Simulate Again');
-    const name = caption?.name ?? runName(failure);
-    const sentence =
-      failure.scenario === undefined
-        ? l10n.t('The topology changed: the outcome of {0} is no longer shown.', name)
-        : l10n.t('A file changed: the outcome of {0} is no longer shown.', name);
-    if ((await window.showInformationMessage(sentence, againLabel)) === againLabel)
-      this.rerunner.rerun(uri, failure);
+  /** If the files no longer allow the run, nothing is drawn. It is kept, because the user may still be typing. */
+  private async rerun(topology: string, signal: AbortSignal): Promise<void> {
+    const drawn = this.drawn.get(topology);
+    if (drawn === undefined) return;
+    const { compared: _, ...run } = drawn.failure;
+    const answer = await this.simulator.request({ uri: topology, ...run, isRerun: true }, signal);
+    if (signal.aborted) return;
+    const step = this.drawn.get(topology)?.step;
+    this.show({ ...this.answered(drawn.uri, drawn.failure, answer && !answer.broken ? answer : {}), step });
+  }
+
+  private show(drawn: DrawnSimulation): void {
+    this.drawn.set(drawn.uri.toString(), drawn);
+    this.redraw();
+    this.changes.fire(drawn.uri);
   }
 
   /** Returns those marks of the displayed simulations that are in a document, on their present lines. */
@@ -260,7 +278,7 @@ export class Outcomes implements Disposable {
     const uri = document.uri.toString();
     return [...this.drawn.values()].flatMap((drawn) => {
       const file = drawn.files.get(uri);
-      if (file === undefined || drawn.outdated) return [];
+      if (file === undefined) return [];
       const text = document.getText();
       file.simulatedText ??= text;
       file.textNow ??= text;

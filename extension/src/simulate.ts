@@ -8,6 +8,7 @@ import {
 import { runName } from '../../server/src/protocol/run-name';
 import type { ReportPanel } from '../webview/panel';
 import type { ServerConnection } from './client';
+import { isSupportedDocument } from './documents';
 import type { Outcomes } from './outcomes';
 
 /** The services that a simulation command needs. */
@@ -22,8 +23,11 @@ export interface SimulationServices {
  * topology with the result.
  */
 export async function simulate(services: SimulationServices, uri: Uri, run: ShownSimulations): Promise<void> {
-  const document = await workspace.openTextDocument(uri);
-  const { version } = document;
+  await workspace.openTextDocument(uri);
+  let isEdited = false;
+  const edits = workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
+    isEdited ||= contentChanges.length > 0 && isSupportedDocument(document);
+  });
   const params: SimulateParams = { uri: uri.toString(), ...run };
   const title =
     run.operation === 'maintenance'
@@ -31,20 +35,18 @@ export async function simulate(services: SimulationServices, uri: Uri, run: Show
       : run.fail === undefined
         ? l10n.t('Simulating {0}', runName(run))
         : l10n.t('Simulating the failure');
-  const answer = await services.session.requestWithProgress<SimulateAnswer | null>(
-    title,
-    simulateRequest,
-    params,
-  );
+  const answer = await services.session
+    .requestWithProgress<SimulateAnswer | null>(title, simulateRequest, params)
+    .finally(() => edits.dispose());
   if (answer === null) return;
   if (answer.problem !== undefined) {
     await window.showErrorMessage(answer.problem);
     return;
   }
   const topology = answer.topology === undefined ? uri : Uri.parse(answer.topology);
-  // If the text was edited meanwhile, omit the answer so that the report simulates the run again.
+  // If a file was edited meanwhile, omit the answer so that the report simulates the run again.
   await services.reports.open(topology, {
     shown: run,
-    answer: document.version === version ? answer : undefined,
+    answer: isEdited ? undefined : answer,
   });
 }

@@ -375,7 +375,7 @@ export class ReportHost {
       this.page = { ...page, files: { ...page.files, ...answer.files } };
       this.status = { stale: 'files', notice: broken };
       this.publish();
-      this.draw();
+      this.draw({ title: page.title, html: '' });
       return;
     }
     this.page = answer;

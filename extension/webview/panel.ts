@@ -115,9 +115,11 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
     return this.panel?.active ? this.uri : undefined;
   }
 
-  /** Returns true if the report simulates the topology's failure again whenever the text changes. */
-  rerunsAutomatically(uri: Uri): boolean {
-    return this.host.uri === uri.toString() && this.host.shown !== undefined && this.isVisible();
+  /** Schedules a refresh if the report has this topology's simulation. Returns false if it has not, or is hidden. */
+  refreshSimulation(uri: string): boolean {
+    if (this.panel === undefined || this.host.uri !== uri || this.host.shown === undefined) return false;
+    this.host.refreshSoon();
+    return this.isVisible();
   }
 
   async deserializeWebviewPanel(panel: WebviewPanel, state: unknown): Promise<void> {
@@ -207,7 +209,10 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
         const message = readMessage(rawMessage);
         if (message !== undefined) host.handleMessage(message);
       }),
-      panel.onDidChangeViewState(() => host.refreshIfDue()),
+      panel.onDidChangeViewState(() => {
+        if (panel.visible) host.refreshIfDue();
+        else this.outcomes.leftByReport(this.uri);
+      }),
       // Ignore errors, because the session has already logged why the server did not answer.
       window.onDidChangeActiveTextEditor((editor) =>
         this.followDocument(editor?.document).catch(() => undefined),
@@ -229,6 +234,7 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
       // Only a lens would still say which step the annotations show, and lenses may be switched off.
       this.outcomes.drawStep(this.uri, undefined);
       host.discardPage();
+      this.outcomes.leftByReport(this.uri);
       for (const subscription of subscriptions) subscription.dispose();
     });
   }
@@ -254,11 +260,14 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
   /** Shows the report of a topology. By default it displays the same simulation as the editor. */
   private switchTo(uri: Uri, { shown, tab, ...others }: ShowOptions): Promise<void> {
     this.switchCount += 1;
-    return this.host.show(uri.toString(), {
+    const left = this.uri;
+    const showing = this.host.show(uri.toString(), {
       shown: shown ?? this.outcomes.failureOf(uri),
       tab: tab ?? (shown && 'failures'),
       ...others,
     });
+    if (left.toString() !== uri.toString()) this.outcomes.leftByReport(left);
+    return showing;
   }
 
   /** Returns whether the report was computed from this document. */

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { readFileSync, rmSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { audit, withoutColours } from '../../../server/test/browser/audit';
 import type { Tally } from '../../../tools/ci/tally';
@@ -12,7 +12,6 @@ import type { Workbench } from './workbench';
  */
 export async function outcomes(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
-  const toast = (words: string | RegExp) => page.locator('.notification-toast', { hasText: words }).first();
   const verdictItem = (words: RegExp, kind = '') =>
     page.locator(`.statusbar-item${kind}`, { hasText: words });
 
@@ -89,15 +88,42 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await waitForLineMark(workbench, '10.1.2.1', /^$/);
   });
 
+  await tally.step('the simulation follows an edit of the plan file that hides the report', async () => {
+    await workbench.tab(/report · topology\.yaml/).click();
+    await workbench.openFile('three-zones/topology.plan.yaml');
+    const plan = page.locator('.monaco-editor[data-uri$="topology.plan.yaml"]');
+    await plan.locator('.view-line', { hasText: 'qps' }).click();
+    for (const key of ['End', '0']) await page.keyboard.press(key);
+    await verdictItem(/✕ Simulated: z3 is down/, '.error-kind').waitFor();
+    // Ten times the queries take ten times the CPU.
+    await workbench.lenses(/CPU\s2\d\d\s%\s→\s3\d\d\s%/);
+    await workbench.screenshot('outcomes-plan-edited');
+    await workbench.runCommand('File: Revert File');
+    await verdictItem(/✓ Simulated: z3 is down/).waitFor();
+    await workbench.tab('topology.plan.yaml').click({ button: 'middle' });
+  });
+
   await tally.step(
-    'with the report closed, an edit removes the outcomes and shows a notification',
+    'with the report closed, it follows the topology and the plan file on the disk',
     async () => {
       await workbench.tab(/report · topology\.yaml/).click({ button: 'middle' });
       await workbench.goTo(1, 1);
       await workbench.type('#');
-      await toast('The topology changed').waitFor();
-      await waitForLineMark(workbench, '10.1.3.1', /^$/);
-      await workbench.screenshot('outcomes-outdated');
+      await withFile(editor, 'three-zones/topology.plan.yaml', overloaded, () =>
+        verdictItem(/✕ Simulated: z3 is down/).waitFor(),
+      );
+      await verdictItem(/✓ Simulated: z3 is down/).waitFor();
+      await withFile(
+        editor,
+        'three-zones/topology.plan.yaml',
+        (text) => `${text}objectives: [`,
+        async () => {
+          await verdictItem(/✕ topology\.plan\.yaml cannot be read/).waitFor();
+          await waitForLineMark(workbench, '10.1.3.1', /^$/);
+          await workbench.screenshot('outcomes-plan-broken');
+        },
+      );
+      await waitForLineMark(workbench, '10.1.3.1', /✕ down/);
     },
   );
 
@@ -146,6 +172,24 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await verdictItem(/^\s*orders . (?:Probably s|S)urvives/).waitFor();
     await workbench.closeAll();
   });
+}
+
+/** Gives the plan file of the sample `three-zones` ten times its queries. */
+export function overloaded(plan: string): string {
+  return plan.replace('qps: 8000', 'qps: 80000');
+}
+
+/** Changes a file of the workspace on the disk, as another program would, and restores it after `check`. */
+export async function withFile(
+  { workspace }: Editor,
+  name: string,
+  change: (text: string) => string,
+  check: () => Promise<void>,
+): Promise<void> {
+  const path = join(workspace, name);
+  const text = readFileSync(path, 'utf8');
+  writeFileSync(path, change(text));
+  await check().finally(() => writeFileSync(path, text));
 }
 
 /** Waits until the outcome after the first visible line that contains `text` matches `words`. */

@@ -193,6 +193,8 @@ export interface SimulateParams extends WorkDone, ShownSimulations {
   readonly uri: string;
   /** True to return only the verdict and the results of a scenario's expectations, without the report. */
   readonly withoutReport?: boolean;
+  /** True if the client only renews what it shows in the files. Such a request replaces none that the user has made. */
+  readonly isRerun?: boolean;
 }
 
 /** The simulations that a report shows: one, or two side by side. */

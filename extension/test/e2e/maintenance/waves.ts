@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { audit, everyRule } from '../../../../server/test/browser/audit';
 import type { Tally } from '../../../../tools/ci/tally';
 import type { Editor } from '../editor';
-import { waitForLineMark } from '../outcomes';
+import { overloaded, waitForLineMark, withFile } from '../outcomes';
 import type { Workbench } from '../workbench';
 
 /** Tests the waves of a maintenance in the report and on the lines of the file. */
@@ -107,6 +107,14 @@ export async function waves(workbench: Workbench, editor: Editor, tally: Tally):
     await workbench.goTo(lineOf('host: 10.1.2.2'), 14);
     await workbench.followHover('Plan maintenance');
     await marks({ '10.1.2.2': /^stopped$/, '10.1.1.12': /^$/ });
+  });
+
+  await tally.step('with the report closed, the maintenance follows the plan file', async () => {
+    const verdict = (mark: string) => page.locator('.statusbar-item', { hasText: `${mark} Maintenance: ` });
+    await workbench.tab(/report · topology\.yaml/).click({ button: 'middle' });
+    await verdict('✓').waitFor();
+    await withFile(editor, 'three-zones/topology.plan.yaml', overloaded, () => verdict('✕').waitFor());
+    await verdict('✓').waitFor();
     await workbench.clearSimulations();
     await marks({ '10.1.2.2': /^$/ });
     await workbench.closeAll();

@@ -58,8 +58,12 @@ export function toReportPage(
 /** For each document, the version whose machines had been bought when its report was last built. */
 const boughtVersions = new WeakMap<OpenDocument, DeployedFiles | undefined>();
 
-/** The cancellation token and the progress callback of a request. */
-export type JobControl = readonly [token: CancellationToken, onShare: OnProgress];
+/** The cancellation token and the progress callback of a request. Its jobs replace only those with the same `purpose`. */
+export type JobControl = readonly [
+  token: CancellationToken,
+  onShare: OnProgress,
+  purpose?: string | undefined,
+];
 
 /**
  * Builds the report of the current text. `options` may choose a tab and add simulations. Returns undefined for an
@@ -68,7 +72,7 @@ export type JobControl = readonly [token: CancellationToken, onShare: OnProgress
 export async function makeReport(
   session: Session,
   document: OpenDocument,
-  [token, onProgress]: JobControl,
+  [token, onProgress, purpose]: JobControl,
   options: Partial<Omit<ReportJobParams, 'path' | 'links'>> = {},
 ): Promise<BuiltReport | undefined> {
   if (session.documents.read(document).kind === 'none') return undefined;
@@ -85,7 +89,7 @@ export async function makeReport(
     ...(session.client.runsCommands ? {} : { links: fileUrisByPath(session, document) }),
     ...options,
   };
-  return session.jobRunner.run({ job: 'report', params: jobParams, document, token, onProgress });
+  return session.jobRunner.run({ job: 'report', params: jobParams, document, token, onProgress, purpose });
 }
 
 /** The most times that a report is built while the user keeps typing. */

@@ -47,8 +47,9 @@ export async function answerSimulate(
       ? message(progressTexts.run, { name: runName(params) })
       : message(progressTexts.failure, { fail: joinList(partNames(runName({ fail })), language) });
   const title = render(progressMessage, language);
-  const answer = await withProgress(session, { title, params, token }, (...jobControl) =>
+  const answer = await withProgress(session, { title, params, token }, (jobToken, onProgress) =>
     withRunDocument(session, uri, params, async (document) => {
+      const jobControl: JobControl = [jobToken, onProgress, params.isRerun ? 'rerun' : undefined];
       if (!isMaintenance) return simulateAndReport(session, document, params, jobControl);
       const planned = await answerMaintenance(session, document, params, jobControl);
       return planned && { ...emptyAnswer, ...planned };
@@ -86,11 +87,12 @@ async function simulateAndReport(
     uri,
     withoutReport = false,
     workDoneToken: _,
+    isRerun: __,
     proposal,
     folds,
     ...requestedRuns
   }: SimulateParams & ProposalParams & FoldParams,
-  [token, onProgress]: JobControl,
+  [token, onProgress, purpose]: JobControl,
 ): Promise<SimulateAnswer | null> {
   const { compared: comparedRun, ...run } = requestedRuns;
   const language = languageOf(session, uri);
@@ -107,7 +109,6 @@ async function simulateAndReport(
     session.documents.read(runDocument);
     const regions = !withoutReport && runToSimulate === run;
     const jobParams = { ...runToSimulate, path: runDocument.path, language, tried, regions };
-    const purpose = withoutReport ? 'verdict' : 'report';
     const onRunProgress = (fraction: number, headline?: string) =>
       onProgress(progressStart + progressPerRun * fraction, headline);
     if (token.isCancellationRequested) return null;
@@ -116,7 +117,7 @@ async function simulateAndReport(
         job: 'failure',
         params: jobParams,
         document: runDocument,
-        purpose,
+        purpose: withoutReport ? 'verdict' : (purpose ?? 'report'),
         token,
         onProgress: onRunProgress,
       })) ?? null
@@ -156,7 +157,7 @@ async function simulateAndReport(
   const { built: builtReport, isCurrent } = await makeCurrentReport(
     session,
     document,
-    [token, onReportProgress],
+    [token, onReportProgress, purpose],
     reportOptions,
   );
   if (builtReport === undefined) return null;

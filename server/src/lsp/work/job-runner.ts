@@ -18,7 +18,7 @@ export interface JobRequest<W extends JobName> {
   /** The document whose most recent reading the job uses. */
   readonly document: OpenDocument;
   /** A new request cancels an older one for the same job and document, unless their purposes differ. */
-  readonly purpose?: string;
+  readonly purpose?: string | undefined;
   /** True for a job that nobody waits for yet. It starts once no other job runs, and any new job cancels it. */
   readonly yieldsToOthers?: boolean;
   /** The token with which the caller can cancel the job. */
