@@ -71,6 +71,19 @@ export function detect(text: string, path = ''): Detected {
   return emptyText.test(text) && !hiddenPath.test(path) ? 'empty' : 'none';
 }
 
+/** Matches a misspelt section, such as `tikv_server:`, whose first entry is a machine. */
+const misspeltSection = /^(?:pd|ti[a-z]{1,7})[\w -]{0,12}:[ \t]*(?:#[^\n]*)?\s{1,200}- +host:/im;
+
+/**
+ * Returns true if a YAML file may be a topology or a manifest, even a ruined one. Only its name, or a plan file beside
+ * it, tells what an empty, locked or overwritten file was meant to be.
+ */
+export function mayHoldCluster(text: string, path: string): boolean {
+  const kind = detect(text, path);
+  if (kind === 'tiup' || kind === 'operator') return true;
+  return /(?:^|\/)topology\.ya?ml$/.test(path) || (kind === 'none' && misspeltSection.test(text));
+}
+
 /** Returns `rules` if a JSON text looks like placement rules, and otherwise `none`. */
 export function detectRules(text: string): Detected {
   return ruleWords.test(text.slice(0, ruleScanLength)) ? 'rules' : 'none';

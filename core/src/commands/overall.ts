@@ -10,13 +10,16 @@ import { judgingObjectives, type NamedObjectiveJudgement } from '../answers/obje
 import { sizingVerdict } from '../answers/size/quick-size';
 import { asStated, provenOf } from '../answers/size/schedule/expected';
 import { survivalOutcome } from '../answers/survive/survive';
-import { type Language, message, tr } from '../base/messages/message';
+import { syntaxRefusal } from '../base/findings/broken-text';
+import { type Language, type Message, message, tr } from '../base/messages/message';
 import { rendered } from '../base/messages/rendered';
 import { printDuration } from '../base/units/print';
 import { clusterErrors } from '../check/analyse';
 import { namedAsBase } from '../check/base-only';
 import { errorsFirst } from '../check/errors-first';
+import { refusesCluster } from '../check/refusals';
 import type { Cluster } from '../input/cluster/cluster';
+import { filesOf } from '../input/cluster/described-in';
 import type { Description } from '../model/description/describe';
 import {
   type AnswerOutcome,
@@ -24,11 +27,15 @@ import {
   type Headline,
   headlineOf,
   markOf,
+  type OutcomeStatus,
 } from '../model/results/outcome';
 import type { ObjectiveVerdict, OverallVerdict } from '../model/results/report';
 import { isWorse, trouble, verdictOf } from '../model/results/verdict';
 import { missedOnSameLine } from '../rules/judged-objectives';
+import { isPlanName } from '../workspace/neighbours';
+import { type UnreadFile, unreadHeadlines } from '../workspace/record/entry';
 import { unreadFiles } from '../workspace/record/record';
+import { templateIn, templateRefusal } from '../workspace/unfilled';
 import type { Workspace } from '../workspace/workspace';
 
 const messages = {
@@ -72,17 +79,14 @@ export function overallVerdict(
   const errorCount = clusterErrors(cluster, workspace).length;
   const isRead = unreadFiles(cluster, workspace).length === 0;
   const isRefused = markOf({ outcome: survival }, 'files') === 'failed';
-  const errorsHeadline = rendered<Headline>(
-    headlineOf('failed', message(errorCount === 1 ? messages.error : messages.errors, { count: errorCount })),
-    language,
-  );
+  const broken = brokenRelatedFile(cluster, workspace);
+  const errors = message(errorCount === 1 ? messages.error : messages.errors, { count: errorCount });
   // Objectives are ignored if the files have errors, because their verdicts would be unreliable.
   const otherVerdicts: OverallVerdict[] = [
+    ...(broken ? [filesVerdict('failed', unreadHeadlines(broken)[0], language)] : []),
     ...(parts.capacity ? [{ ...parts.capacity, topic: 'capacity' as const }] : []),
     ...(isRead && errorCount === 0 ? parts.objectives : []),
-    ...(isRead && errorCount > 0 && !isRefused
-      ? [{ ...errorsHeadline, decidedBy: 'files', topic: 'findings' } as const]
-      : []),
+    ...(isRead && errorCount > 0 && !isRefused ? [filesVerdict('failed', errors, language)] : []),
   ];
   // If both only lack the size of the disks, the verdict on capacity says more: which size is needed.
   const namesNeededDisk = (verdict: OverallVerdict, worst: OverallVerdict) =>
@@ -107,10 +111,55 @@ export function overallVerdict(
   };
 }
 
-/** Returns the verdict on a cluster whose files cannot be used. What was not read proves no failure. */
-export function unusableVerdict(language: Language): OverallVerdict {
-  const headline = rendered<Headline>(headlineOf('unknown', message(messages.unusable)), language);
-  return { ...headline, decidedBy: 'files', topic: 'findings' };
+/** A cluster with its main file. `cluster` is undefined if none could be read from that file. */
+export interface FoundCluster {
+  readonly cluster: Cluster | undefined;
+  readonly path: string;
+}
+
+/**
+ * Returns the verdict on a cluster that cannot be modelled. It is ✕ if one of the cluster's own files is unreadable or
+ * refused. A template, a part of a cluster and a cluster above a limit are only unknown.
+ */
+export function unusableVerdict(
+  found: FoundCluster,
+  workspace: Workspace,
+  language: Language,
+): OverallVerdict {
+  return filesVerdict(
+    isBroken(found, workspace) ? 'failed' : 'unknown',
+    message(messages.unusable),
+    language,
+  );
+}
+
+function isBroken({ cluster, path }: FoundCluster, workspace: Workspace): boolean {
+  const paths = cluster ? filesOf(cluster) : [path];
+  const files = workspace.files.filter((file) => paths.includes(file.path));
+  if (cluster === undefined) return !files.some(templateIn);
+  if (brokenRelatedFile(cluster, workspace)) return true;
+  // The placeholders of a template may be the cause of its errors.
+  if (templateRefusal(cluster, workspace)) return false;
+  return (
+    syntaxRefusal(files) !== undefined ||
+    (cluster.fragment && clusterErrors(cluster, workspace).some((error) => refusesCluster(error, cluster)))
+  );
+}
+
+/** Returns the cluster's plan file if it cannot be read, or another unread file for which `check` reports an error. */
+export function brokenRelatedFile(cluster: Cluster, workspace: Workspace): UnreadFile | undefined {
+  return unreadFiles(cluster, workspace).find(
+    ({ path, use, doubt: { finding } }) =>
+      use === 'not-understood' && finding && (finding.severity === 'error' || isPlanName(path)),
+  );
+}
+
+function filesVerdict(status: OutcomeStatus, headline: Message, language: Language): OverallVerdict {
+  return {
+    ...rendered<Headline>(headlineOf(status, headline), language),
+    decidedBy: 'files',
+    topic: 'findings',
+  };
 }
 
 /** Returns the conditions that the overall verdict covers besides those of survival. */

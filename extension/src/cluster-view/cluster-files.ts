@@ -17,9 +17,9 @@ import {
 } from '../../../server/src/protocol/clusters';
 import { settingsSection } from '../../../server/src/protocol/requests';
 import type { ServerConnection } from '../client';
-import { isSupportedDocument } from '../documents';
+import { inputFiles, isNear, isSupportedDocument } from '../documents';
 import type { Outcomes } from '../outcomes';
-import { looksLikeTopology, topologyFiles } from './workspace-clusters';
+import { looksLikeTopology, topologyFiles, withTopologiesOf } from './workspace-clusters';
 
 /** The debounce delay between a file change and the next request to the language server. */
 const debounceMs = 400;
@@ -107,7 +107,7 @@ export class ClusterFiles implements Disposable {
   }
 
   private startWatching(): void {
-    const watcher = workspace.createFileSystemWatcher('**/*.{yaml,yml,json,sql,txt}');
+    const watcher = workspace.createFileSystemWatcher(inputFiles);
     // A deleted folder is reported without its files, so a second watcher reports only deletions, of any path.
     const deletions = workspace.createFileSystemWatcher('**', true, true);
     // A newly created file, such as a plan, is not yet a dependency of any answer. So a change on disk also invalidates
@@ -163,7 +163,7 @@ export class ClusterFiles implements Disposable {
    */
   private onFileChanged(uri: Uri, isAlsoAffected = (_: ClusterFile) => false): void {
     const key = uri.toString();
-    this.changedUris.set(key, uri);
+    for (const one of withTopologiesOf(uri)) this.changedUris.set(one.toString(), one);
     const isOutdated = (file: ClusterFile) => file.dependencyUris.has(key) || isAlsoAffected(file);
     this.invalidate(isOutdated, debounceMs);
   }
@@ -288,19 +288,4 @@ export class ClusterFiles implements Disposable {
 
 function dependenciesOf({ uri }: ClusterFile, { files }: Pick<ClustersAnswer, 'files'>): Set<string> {
   return new Set([uri.toString(), ...Object.values(files).map((fileUri) => Uri.parse(fileUri).toString())]);
-}
-
-/**
- * Returns true if a file may belong to a topology: it is in the same folder or a direct subfolder, or it is a
- * settings file in a folder above.
- */
-function isNear(topology: Uri, file: Uri): boolean {
-  const folderOf = (path: string) => path.slice(0, path.lastIndexOf('/'));
-  const [topologyFolder, fileFolder] = [folderOf(topology.path), folderOf(file.path)];
-  const isSettings = /\/\.regionwise\.ya?ml$/.test(file.path);
-  return (
-    topologyFolder === fileFolder ||
-    topologyFolder === folderOf(fileFolder) ||
-    (isSettings && topologyFolder.startsWith(`${fileFolder}/`))
-  );
 }

@@ -79,6 +79,7 @@ export function treeItem(row: SideBarRow, isOnlyCluster: boolean): TreeItem {
   // `fail` names what to fail in a simulation, and `tab` is the report's tab that the row opens.
   const { kind, label, detail, verdict, fail, at: position, tab, children } = row.content;
   const isCluster = kind === 'cluster';
+  const hasParts = isCluster && !row.cluster.isUnread;
   const item = new TreeItem(label);
   item.id = row.id;
   item.description = isCluster ? [detail, row.cluster.detail].filter(Boolean).join(' · ') : detail;
@@ -93,12 +94,12 @@ export function treeItem(row: SideBarRow, isOnlyCluster: boolean): TreeItem {
   item.iconPath = iconOf(row);
   // The menus in package.json choose the row's buttons by these words.
   item.contextValue = [
-    ...(isCluster || fail !== undefined ? ['fail'] : []),
+    ...(hasParts || fail !== undefined ? ['fail'] : []),
     ...(isCluster || position !== undefined ? ['goTo'] : []),
     ...(kind === 'scenario' ? ['simulate'] : []),
   ].join(' ');
-  if (isCluster && isOnlyCluster) item.collapsibleState = TreeItemCollapsibleState.Expanded;
-  else if (isCluster || children.length > 0) item.collapsibleState = TreeItemCollapsibleState.Collapsed;
+  if (hasParts && isOnlyCluster) item.collapsibleState = TreeItemCollapsibleState.Expanded;
+  else if (hasParts || children.length > 0) item.collapsibleState = TreeItemCollapsibleState.Collapsed;
   else if (tab)
     item.command = { title: label, command: commands.showReport, arguments: [row.cluster.uri, tab] };
   else item.command = { title: label, command: rowCommands.goTo, arguments: [row] };

@@ -8,7 +8,7 @@ import {
   type WorkspaceCluster,
 } from '../../../server/src/protocol/clusters';
 import type { ServerConnection } from '../client';
-import { detect } from '../detect';
+import { mayHoldCluster } from '../detect';
 import { isSupportedDocument } from '../documents';
 import { readFile } from '../read-file';
 
@@ -28,7 +28,7 @@ const batchSize = 20;
 const likelyPath = /topo|ti(?:db|up|kv)|cluster|meta\./i;
 
 /**
- * Returns the clusters of all saved and open files, without fragments, sorted by path. Starts the server only if a
+ * Returns the complete clusters of all saved and open files, sorted by path. Starts the server only if a
  * file looks like a topology.
  */
 export async function workspaceClusters(session: ServerConnection): Promise<readonly WorkspaceCluster[]> {
@@ -37,7 +37,7 @@ export async function workspaceClusters(session: ServerConnection): Promise<read
     const params: ClustersParams = { uri: uri.toString() };
     clusters.push(...(await session.request<ClustersAnswer>(clustersRequest, params)).clusters);
   }
-  return clusters;
+  return clusters.filter(({ isUnread }) => !isUnread);
 }
 
 /** Returns the saved and open files that look like topologies, sorted by path. */
@@ -59,8 +59,25 @@ export async function looksLikeTopology(uri: Uri): Promise<boolean> {
     openDocument?.isDirty || openDocument?.isUntitled
       ? { text: openDocument.getText() }
       : await readFile({ uri: key, bytesMost: maxTopologyBytes });
-  const kind = detect(content !== null && 'text' in content ? content.text : '', uri.path);
-  return kind === 'tiup' || kind === 'operator';
+  if (content === null) return false;
+  return mayHoldCluster('text' in content ? content.text : '', uri.path) || hasPlanFile(uri);
+}
+
+async function hasPlanFile(uri: Uri): Promise<boolean> {
+  const path = uri.path.replace(/\.ya?ml$/i, '.plan.yaml');
+  return (
+    path !== uri.path &&
+    workspace.fs.stat(uri.with({ path })).then(
+      () => true,
+      () => false,
+    )
+  );
+}
+
+/** Returns a changed file with the files that it may make into topologies: those that a plan file is named after. */
+export function withTopologiesOf(uri: Uri): Uri[] {
+  const stem = /^(.*)\.plan\.yaml$/.exec(uri.path)?.[1];
+  return [uri, ...(stem ? ['yaml', 'yml'].map((ending) => uri.with({ path: `${stem}.${ending}` })) : [])];
 }
 
 async function* topologies(): AsyncGenerator<Uri> {

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
-import { detect, detectPolicies, detectRules } from '../../src/detect';
+import { detect, detectPolicies, detectRules, mayHoldCluster } from '../../src/detect';
 
 describe('detect', () => {
   const rows: readonly (readonly [string, string, ReturnType<typeof detect>])[] = [
@@ -25,6 +25,19 @@ describe('detect', () => {
   for (const [what, text, expected] of rows) {
     it(`says ${expected} of ${what}`, () => assert.equal(detect(text), expected));
   }
+
+  const candidates: readonly (readonly [text: string, name: string, isCandidate: boolean])[] = [
+    ['pd_server:\n  - host: a\n', 'prod.yaml', true],
+    ['tikv-servers: # stores\n- host: a\n', 'prod.yaml', true],
+    ['', 'topology.yaml', true],
+    ['<html></html>', 'topology.yml', true],
+    ['', 'prod.yaml', false],
+    ['rules:\n  - host: a\n', 'ingress.yaml', false],
+    ['tikv:\n  - host: a\n', 'topology.plan.yaml', false],
+  ];
+  for (const [text, name, isCandidate] of candidates)
+    it(`${isCandidate ? 'asks' : 'does not ask'} for the clusters of ${JSON.stringify(text)} in ${name}`, () =>
+      assert.equal(mayHoldCluster(text, `/infra/${name}`), isCandidate));
 
   it('recognises Regionwise’s own files by their names, even if they are nearly empty', () => {
     assert.equal(detect('', '/clusters/topology.plan.yaml'), 'plan');

@@ -78,6 +78,8 @@ export interface WorkspaceCluster {
   readonly detail: string;
   /** The display path of the file. */
   readonly path: string;
+  /** Set if the file gives no complete cluster, so that no command can answer for it. It always has a `tree`. */
+  readonly isUnread?: true;
   readonly tree?: TreeRow;
 }
 

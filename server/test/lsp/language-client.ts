@@ -43,6 +43,8 @@ export interface ClientOptions {
   readonly initializationOptions?: unknown;
   /** Files that the client reads for the server, by URI; without them it does not offer to. */
   readonly files?: Map<string, string>;
+  /** The URIs of the files that the client is not allowed to read. */
+  readonly locked?: ReadonlySet<string>;
   /** The client answers for a file only when this has ended, as with a slow disk. */
   readonly beforeRead?: (uri: string) => Promise<unknown> | undefined;
   /** URI of the folder that is open; else none is. */
@@ -115,6 +117,7 @@ export class LanguageClient {
     connection.onRequest('regionwise/readFile', async ({ uri }: { uri: string }) => {
       this.asked.push(uri);
       await options.beforeRead?.(uri);
+      if (options.locked?.has(uri)) return { unreadable: 'EACCES' };
       const text = options.files?.get(uri);
       return text === undefined ? null : { text };
     });

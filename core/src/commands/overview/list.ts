@@ -29,6 +29,9 @@ const messages = {
   none: tr(
     'No TiDB cluster was found. Regionwise looks for TiUP topologies, which have `pd_servers` and `tikv_servers`, and for the manifests of TiDB Operator, such as a TidbCluster.',
   ),
+  noTopology: tr(
+    '{path} has a plan file, but is neither a TiUP topology nor a manifest of TiDB Operator. Restore the file, or download it again.',
+  ),
   tooMany: tr(
     'The files describe {count} clusters, and an overview shows at most {most}. Name fewer folders.',
   ),
@@ -111,15 +114,22 @@ function deployedClusters(analysis: Analysis): Found[] {
 
 /** Returns the files that look like a topology or a manifest, but cannot be opened or are too damaged to give a cluster. */
 function unreadTopologies(analysis: Analysis): Found[] {
+  const plans = new Map(analysis.files.flatMap((file) => (file.read.plan ? [[file.path, file]] : [])));
   return analysis.files.flatMap((file) => {
     const { path, read, companion, unreadable } = file;
+    const plan = planPath(path) === path ? undefined : plans.get(planPath(path));
     if (unreadable && isMeantAsTopology(path, analysis))
       return { cluster: undefined, problem: unreadable, path };
-    if (companion || read.clusters.length > 0 || isFoundTemplate(file)) return [];
+    // The file may have been read only because its plan file was requested.
+    const isRequested = !companion || (plan !== undefined && !plan.companion);
+    if (!isRequested || read.clusters.length > 0 || isFoundTemplate(file)) return [];
     const isMeant = (read.kind === 'none' || holdsClusters(read.kind)) && isMeantAsTopology(path, analysis);
     if (!isMeant && (!holdsClusters(read.kind) || read.kind === 'tiup-scale-out')) return [];
     const problem =
-      syntaxRefusal([file]) ?? unreadTopologyProblem({ ...analysis, files: [file] }) ?? emptyRefusal([file]);
+      syntaxRefusal([file]) ??
+      unreadTopologyProblem({ ...analysis, files: [file] }) ??
+      emptyRefusal([file]) ??
+      (plan && read.kind === 'none' ? message(messages.noTopology, { path }) : undefined);
     return problem ? { cluster: undefined, problem, path } : [];
   });
 }

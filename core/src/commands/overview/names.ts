@@ -1,20 +1,15 @@
 /** Gives each cluster of an overview names that no other one has. */
 
 import { groupBy } from '../../base/collections/maps';
-import type { Cluster } from '../../input/cluster/cluster';
 import { clusterId } from '../../input/cluster/cluster-id';
 import { topologyName } from '../../input/formats/tiup/topology';
 import type { ClusterNames, ClusterOverview } from '../../model/results/overview/overview-result';
 import { commonFolder, folderOf, resolvePath } from '../../workspace/paths';
 import type { Workspace } from '../../workspace/workspace';
-
-interface Found {
-  readonly cluster: Cluster | undefined;
-  readonly path: string;
-}
+import type { FoundCluster } from '../overall';
 
 /** Returns the clusters with their names. */
-export function namesOf<One extends Found>(
+export function namesOf<One extends FoundCluster>(
   found: readonly One[],
   workspace: Workspace,
 ): (One & ClusterNames)[] {
@@ -48,7 +43,7 @@ export function namesOf<One extends Found>(
  * Labels `topology.yaml` by its folder, like every other one, if its relative path does not show that folder. Its `name`
  * stays what the other commands take.
  */
-export function labelledByFolder<One extends Found & ClusterNames>(
+export function labelledByFolder<One extends FoundCluster & ClusterNames>(
   named: readonly One[],
   workingFolder: string | undefined,
 ): readonly One[] {

@@ -22,7 +22,7 @@ import { filesAbout } from '../../workspace/files-about';
 import { proposalOf, withCluster } from '../../workspace/proposal/proposal';
 import { baseNotes } from '../../workspace/unapplied-patches';
 import { agedTo } from '../../workspace/workspace';
-import { unusableVerdict } from '../overall';
+import { brokenRelatedFile, unusableVerdict } from '../overall';
 import { findingRemedies } from '../size';
 import { answering } from './answers';
 import type { ListedCluster } from './list';
@@ -61,13 +61,16 @@ export function* workingOut(
   const analysis = agedTo(stated, stated.today);
   const { language } = analysis;
   const found = cluster ? yield* answering(cluster, analysis, shown) : { survive: undefined };
-  const problem = found.unfilled ?? (listed.problem && render(listed.problem, language));
   const answers: ClusterAnswers = { ...found, name, input };
   const paths = written.cluster ? filesAbout(written.cluster, written.analysis) : [path];
   const findings = findingsAt(paths, written.cluster, written.analysis);
   const countOf = (severity: string) => findings.filter((finding) => finding.severity === severity).length;
   const { survive, size, overall } = answers;
-  const verdict = problem === undefined && overall ? overall : unusableVerdict(language);
+  // A failure that is known without the broken file, such as an outage, keeps its figures.
+  const broken = cluster && overall?.decidedBy === 'files' ? brokenRelatedFile(cluster, analysis) : undefined;
+  const cause = listed.problem ?? broken?.reason;
+  const problem = found.unfilled ?? (cause && render(cause, language));
+  const verdict = overall && !listed.problem ? overall : unusableVerdict(listed, listed.analysis, language);
   const reason = problem ?? reasonOf(overviewSummary(answers, language), language);
   const isUsable = cluster && survive && size && problem === undefined;
   const purchases = isUsable ? yield* findingPurchases(cluster, analysis, size) : [];
@@ -86,7 +89,7 @@ export function* workingOut(
     asOf: (cluster && figureDaysOf(cluster, analysis.plans.get(cluster))?.asOf) ?? null,
     leftOut: cluster ? baseNotes(cluster, analysis).map((note) => render(note, language)) : [],
     uncounted: uncountedOf(answers),
-    ignored: (answers.ignored ?? []).flatMap(({ part, text }) => (part === 'also' ? text : [])),
+    ignored: (answers.ignored ?? []).flatMap(({ part, text }) => (isUsable && part === 'also' ? text : [])),
   };
   const orders = purchases.map(({ component, orderBy, neededBy, what, costPerMonth }) => ({
     cluster: name,

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { dirname } from 'node:path';
-import { render } from '#core/base/messages/message';
+import { message, render, tr } from '#core/base/messages/message';
 import { listClusters, maxClusters } from '#core/commands/overview/list';
 import { overview, survive } from '#core/index';
 import { allClustersSummary } from '#core/present';
@@ -64,17 +64,37 @@ describe('the clusters of an overview', () => {
       }
     });
 
+  const plan = 'workload: { data: 100 GB }\n';
+  const asTopology = (text: string) => ({ 'b/topology.yaml': text });
+  const besidePlan = (text: string) => ({ 'b/prod.yaml': text, 'b/prod.plan.yaml': plan });
+  const beside = (name: string, text: string) => ({ 'b/topology.yaml': topology, [`b/${name}`]: text });
+  const conflict = topology.replace('tikv_servers', '<<<<<<< HEAD\ntikv_servers');
   const broken = [
-    ['the marks of a merge', topology.replace('tikv_servers', '<<<<<<< HEAD\ntikv_servers'), /line \d+/],
-    ['no YAML', 'just: [text', /line 1/],
-    ['no text', '', /is empty/],
-    ['only comments', '# To do\n', /has only comments/],
-    ['no PD', scaleOut, /only a part of a cluster/],
-    ['a template', topology.replace(/host: \S+/, 'host: {{ address }}'), /is a template/],
+    ['the marks of a merge', asTopology(conflict), /line \d+/, 'failed'],
+    ['no YAML', asTopology('just: [text'), /line 1/, 'failed'],
+    ['no text', asTopology(''), /is empty/, 'failed'],
+    ['only comments', asTopology('# To do\n'), /has only comments/, 'failed'],
+    ['no text, beside its plan file', besidePlan(''), /is empty/, 'failed'],
+    ['an error page', besidePlan('<html><body>502</body></html>\n'), /neither a TiUP topology/, 'failed'],
+    ['an error that is valid YAML', besidePlan('404: Not Found\n'), /neither a TiUP topology/, 'failed'],
+    [
+      'a plan file that breaks off',
+      beside('topology.plan.yaml', 'workload: ['),
+      /plan\.yaml, line 1/,
+      'failed',
+    ],
+    ['an error page as its plan file', beside('topology.plan.yaml', '<html/>'), /as a plan file/, 'failed'],
+    ['no PD', asTopology(scaleOut), /only a part of a cluster/, 'unknown'],
+    [
+      'a template',
+      asTopology(topology.replace(/host: \S+/, 'host: {{ address }}')),
+      /is a template/,
+      'unknown',
+    ],
   ] as const;
-  for (const [title, text, cause] of broken)
-    it(`include a topology with ${title}, which names its cause and has no figures`, () => {
-      const answer = overview(found({ 'a/topology.yaml': topology, 'b/topology.yaml': text }));
+  for (const [title, texts, cause, status] of broken)
+    it(`include a topology with ${title}, which is ${status}, names its cause and has no figures`, () => {
+      const answer = overview(found({ 'a/topology.yaml': topology, ...texts }));
       assert.ok(answer.ok);
       const [first, second] = answer.result.clusters;
       assert.deepEqual(
@@ -83,11 +103,37 @@ describe('the clusters of an overview', () => {
       );
       assert.match(first?.problem ?? '', cause);
       // The side bar and the first lens have this mark too.
-      assert.equal(first?.outcome.status, 'unknown');
+      assert.deepEqual([first?.outcome.status, answer.result.outcome.status], [status, status]);
       const { statements } = allClustersSummary(answer.result, { language: 'en' });
       const action = statements.find(({ topic }) => topic === 'step:findings-b');
       assert.deepEqual(action?.step?.commands[0]?.split(' ')[1], first?.errors ? 'check' : undefined);
     });
+
+  it('include a locked topology, which has failed', () => {
+    const unreadable = message(tr('locked'));
+    const answer = overview([{ path: 'b/topology.yaml', text: '', inFolder: true, unreadable }]);
+    assert.equal(answer.ok && answer.result.outcome.status, 'failed');
+  });
+
+  const refusedFiles = [
+    ['an unknown key', `globals: {}\n${topology}`],
+    ['misspelt sections', topology.replaceAll('_servers', '_server')],
+    ['a tab', manifest('db', 'shop').replace('  version', '\tversion')],
+  ] as const;
+  for (const [title, text] of refusedFiles)
+    it(`survive nothing if the deployer refuses a file with ${title}`, () => {
+      const answer = overview(found(asTopology(text)));
+      const [row] = answer.ok ? answer.result.clusters : [];
+      assert.deepEqual(
+        [row?.outcome.status, row?.survival?.status, row?.survives],
+        ['failed', 'failed', null],
+      );
+    });
+
+  it('leave out a file of another tool, although a file beside it is named like its plan file', () => {
+    const texts = { 'a/topology.yaml': topology, 'b/jobs.yaml': 'a: 1\n', 'b/jobs.plan.yaml': 'steps: 2\n' };
+    assert.equal(listed(texts).length, 1);
+  });
 
   for (const [path, label] of [
     ['topology.yaml', 'orders'],

@@ -49,7 +49,25 @@ export async function allClusters(workbench: Workbench, editor: Editor, tally: T
         },
         row(/^one-letter\? probably any zone/),
       );
-      await workbench.closeAll();
     },
   );
+
+  await tally.step('a ruined file keeps its row, on that page and in the side bar', async () => {
+    const sideBarRow = (hasText: RegExp) => workbench.page.locator('.sidebar .monaco-list-row', { hasText });
+    write('misspelt', faultyText.replaceAll('_servers', '_server'));
+    write('three-zones', '<html><body>502 Bad Gateway</body></html>\n');
+    writeFileSync(pathOf('one-letter/topology.plan.yaml'), 'workload: [');
+    writeFileSync(pathOf('broken/prod.yaml'), '');
+    writeFileSync(pathOf('broken/prod.plan.yaml'), 'workload: { data: 1 TB }\n');
+    await settled().getByText('All 5 clusters need attention').waitFor();
+    for (const name of ['misspelt', 'three-zones', 'one-letter'])
+      await row(new RegExp(`^${name}✕`)).waitFor();
+    await workbench.clickUntil(
+      workbench.page.locator('.activitybar').getByRole('tab', { name: 'Regionwise', selected: false }),
+      sideBarRow(/^three-zones\s*The files cannot be used/),
+    );
+    await sideBarRow(/./).locator('.codicon-close').nth(4).waitFor();
+    await workbench.screenshot('all-clusters-broken');
+    await workbench.closeAll();
+  });
 }

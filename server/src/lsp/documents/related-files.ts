@@ -4,7 +4,7 @@
  */
 
 import type { InputFile, NeighbourFile } from '#core/workspace';
-import { maxBytesOf, toRelatedFile } from '../../files/input-file';
+import { maxBytesOf, toRelatedFile, whyUnreadable } from '../../files/input-file';
 import type { FileRead } from '../../files/read-text';
 import type { Host } from '../host';
 import { waitWithTimeout } from '../read-timeout';
@@ -74,9 +74,11 @@ export class RelatedFileCache {
     if (!this.byUri.has(uri) && !this.pending.has(uri)) this.read(neighbour);
   }
 
-  /** Reads the current content of a file, without caching it. */
+  /** Reads the current content of a file, without caching it. A file that cannot be read comes with the cause. */
   async fileAt(uri: string, path: string): Promise<InputFile | undefined> {
-    return toRelatedFile(path, await this.readFile?.(uri, maxBytesOf(path)).catch(() => undefined));
+    const read = await this.readFile?.(uri, maxBytesOf(path)).catch(() => undefined);
+    if (read === undefined || 'text' in read) return toRelatedFile(path, read);
+    return { path, text: '', unreadable: whyUnreadable(path, read, maxBytesOf(path)) };
   }
 
   /** Reads a file, even if it is cached. After a timeout, the file counts as unreadable until the read finishes. */
@@ -86,11 +88,13 @@ export class RelatedFileCache {
     const id = ++this.counter;
     // If two reads overlap, only the later read counts.
     const isLatest = () => this.pending.get(uri)?.id === id;
-    const pendingRead = this.fileAt(uri, path).then((file) => {
-      if (!isLatest()) return;
-      this.pending.delete(uri);
-      this.cacheResult(neighbour, file);
-    });
+    const pendingRead = this.readFile(uri, maxBytesOf(path))
+      .catch(() => undefined)
+      .then((read) => {
+        if (!isLatest()) return;
+        this.pending.delete(uri);
+        this.cacheResult(neighbour, toRelatedFile(path, read));
+      });
     const wait = waitWithTimeout(this.host, pendingRead, () => {
       if (!isLatest()) return;
       this.pending.set(uri, { id, wait: undefined });

@@ -5,6 +5,7 @@
 
 import type { CancellationToken, CodeLens, CodeLensParams, Command } from 'vscode-languageserver';
 import { tr, translate } from '#core/base';
+import { unusableVerdict } from '#core/commands';
 import { hasOnlyComments, isEmptyTopologyFile } from '#core/editor';
 import { statusMarks } from '#core/model';
 import { isScenarioName } from '#core/workspace';
@@ -80,10 +81,17 @@ export async function resolveCodeLens(
       ? await verdictCommand(session, document, data, token)
       : await planCommand(session, document, { question: data.plan, room: data.room }, token);
   if (command !== undefined) return { ...lens, command };
-  if (!session.documents.read(document).hasSyntaxError) return lens;
+  const { hasSyntaxError, clusters, analysis } = session.documents.read(document);
+  if (!hasSyntaxError) return lens;
   // A file that was opened with a syntax error has no earlier answer. VS Code would show "no commands" for its
   // lenses, so name the error instead. The second of two verdict lenses does not repeat it.
-  const title = `${statusMarks.unknown} ${translate(syntaxError, languageOf(session, data.uri))}`;
+  const language = languageOf(session, data.uri);
+  const { status } = unusableVerdict(
+    { cluster: clusters[data.cluster], path: document.path },
+    analysis,
+    language,
+  );
+  const title = `${statusMarks[status]} ${translate(syntaxError, language)}`;
   return { ...lens, command: { title: data.half === 'other' ? '…' : title, command: '' } };
 }
 

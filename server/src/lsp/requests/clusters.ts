@@ -4,10 +4,10 @@
  */
 
 import type { CancellationToken } from 'vscode-languageserver';
-import { type Language, sanitizeLine, tr, translate } from '#core/base';
-import { unusableVerdict } from '#core/commands';
+import { type Language, render, sanitizeLine } from '#core/base';
+import { clustersIn, type ListedCluster, unusableVerdict } from '#core/commands';
 import { type Cluster, clusterId, isDescribedIn } from '#core/input';
-import type { SimulateResult } from '#core/model';
+import { type SimulateResult, statusMarks } from '#core/model';
 import { resolvePath } from '#core/workspace';
 import type {
   ClustersAnswer,
@@ -22,48 +22,36 @@ import { languageOf, type Session } from '../session';
 import { matchesIdOrName } from '../work/failure';
 import type { TakeDownsJobParams } from '../work/take-downs';
 import type { TreeJobParams } from '../work/tree';
+import { withListedFile } from './listed-file';
 import { fileUrisByPath } from './report';
 import { scenarioFileChoices } from './scenario-choices';
 import { LastAnswers } from './while-unchanged';
 
-const syntaxErrorText = tr('The file has a syntax error');
-
 export const noClusters: ClustersAnswer = { clusters: [], files: {} };
 
-/** Answers `regionwise/clusters` with the complete clusters that begin in a file. A scale-out file lists none. */
-export async function clusters(
+/**
+ * Answers `regionwise/clusters` with the complete clusters that begin in a file, and with those that are too damaged to
+ * be read. A scale-out file lists none.
+ */
+export function clusters(
   session: Session,
   params: ClustersParams,
   token: CancellationToken,
 ): Promise<ClustersAnswer> {
-  const answer = await withListedDocument(session, params.uri, (document) =>
-    clustersOf(session, document, params, token),
-  );
-  return answer ?? noClusters;
-}
-
-/** Reads a file of the workspace for `use`, whether or not it is open. Returns undefined if the file is gone. */
-export async function withListedDocument<T>(
-  { documents, settings }: Session,
-  uri: string,
-  use: (document: OpenDocument) => Promise<T>,
-): Promise<T | undefined> {
-  // If the file is not open, fetch its editor settings first. They determine the language.
-  if (documents.get(uri) === undefined) await settings.fetch(uri);
-  return documents.withDocument(uri, use, { needsFindings: false });
-}
-
-/** Returns the URIs of the files that were read with a document, by path. */
-export function inputUrisByPath(
-  { documents }: Session,
-  { inputFiles, uri }: OpenDocument,
-): Record<string, string> {
-  return Object.fromEntries(inputFiles.map(({ path }) => [path, documents.uriAt(path) ?? uri]));
+  const { uri } = params;
+  return withListedFile(session, uri, {
+    recognised: (document, files) => clustersOf(session, document, { ...files }, params, token),
+    other: (listed, files) => ({
+      clusters: listed.map((one) => unreadCluster(one, uri, languageOf(session, uri))),
+      files,
+    }),
+  });
 }
 
 async function clustersOf(
   session: Session,
   document: OpenDocument,
+  urisByPath: Record<string, string>,
   { withTrees = false, simulated = [], judged: earlierVerdicts, judgesScenarios = false }: ClustersParams,
   token: CancellationToken,
 ): Promise<ClustersAnswer> {
@@ -71,14 +59,20 @@ async function clustersOf(
   const { uri, path } = document;
   const reading = documents.read(document);
   const language = languageOf(session, uri);
-  const urisByPath = inputUrisByPath(session, document);
+  const { analysis } = reading;
+  const unusable = clustersIn(analysis).filter((one) => one.path === path && one.problem !== undefined);
   const scenarioVerdicts = { ...earlierVerdicts };
   let hasUnjudged = false;
 
   // This builds the tree of one cluster. It also adds to `urisByPath` and `scenarioVerdicts`, and may set
   // `hasUnjudged`.
   const treeOf = async (cluster: Cluster, index: number): Promise<TreeRow | undefined> => {
-    if (reading.hasSyntaxError) return syntaxErrorRow(cluster, language);
+    // Parts of such a file may be unread, so its row has no children.
+    if (reading.hasSyntaxError)
+      return unusableRow(
+        { name: cluster.name, path, cluster, problem: unusable[0]?.problem, analysis },
+        language,
+      );
     const scenarios = [];
     for (const { label, detail, runs } of await scenarioFileChoices(session, document, [cluster])) {
       const [scenarioPath, scenarioUri] = [resolvePath(path, label), runs[0]?.run.scenario ?? uri];
@@ -110,7 +104,7 @@ async function clustersOf(
 
   const listedClusters: WorkspaceCluster[] = [];
   for (const [index, cluster] of reading.clusters.entries()) {
-    if (cluster.fragment || cluster.kind === 'tiup-scale-out' || cluster.path !== path) continue;
+    if (!isComplete(cluster) || cluster.path !== path) continue;
     const tree = withTrees ? await treeOf(cluster, index) : undefined;
     listedClusters.push({
       uri,
@@ -122,10 +116,19 @@ async function clustersOf(
     });
   }
   return {
-    clusters: listedClusters,
+    clusters: [
+      ...listedClusters,
+      ...unusable.flatMap((one) =>
+        one.cluster && isComplete(one.cluster) ? [] : unreadCluster(one, uri, language),
+      ),
+    ],
     files: urisByPath,
     ...(withTrees && { judged: scenarioVerdicts, hasUnjudged }),
   };
+}
+
+function isComplete({ fragment, kind }: Cluster): boolean {
+  return !fragment && kind !== 'tiup-scale-out';
 }
 
 const lastRows = new LastAnswers<TreeRow>();
@@ -200,9 +203,26 @@ async function judgeScenario(
   });
 }
 
-/** Returns the row of a cluster whose file has a syntax error. It has no verdict, because parts may be unread. */
-function syntaxErrorRow({ name, path }: Cluster, language: Language): TreeRow {
-  const [{ status }, detail] = [unusableVerdict(language), translate(syntaxErrorText, language)];
-  const at = { path, line: 0, character: 0 };
-  return { kind: 'cluster', label: sanitizeLine(name), detail, status, at, children: [] };
+/** Returns the entry of a file that gives no complete cluster, although the overview has a row for it. */
+function unreadCluster(listed: ListedCluster, uri: string, language: Language): WorkspaceCluster {
+  const tree = unusableRow(listed, language);
+  return { uri, name: tree.label, detail: '', path: sanitizeLine(listed.path), isUnread: true, tree };
+}
+
+/** Returns the row of a cluster that cannot be modelled, with the mark and the cause that the overview gives it. */
+function unusableRow(
+  listed: Pick<ListedCluster, 'name' | 'path' | 'cluster' | 'problem' | 'analysis'>,
+  language: Language,
+): TreeRow {
+  const { name, path, problem, analysis } = listed;
+  const { status, headline } = unusableVerdict(listed, analysis, language);
+  return {
+    kind: 'cluster',
+    label: sanitizeLine(name),
+    detail: headline,
+    status,
+    verdict: `${statusMarks[status]} ${problem ? render(problem, language) : headline}`,
+    at: { path, line: 0, character: 0 },
+    children: [],
+  };
 }

@@ -1,7 +1,8 @@
 /** Answers the requests behind the page of all clusters. The client finds the files, as it does for the side bar. */
 
 import type { CancellationToken } from 'vscode-languageserver';
-import { overviewOf, withDistinctNames } from '#core/commands';
+import { toEnd } from '#core/base';
+import { overviewOf, withDistinctNames, workingOutRows } from '#core/commands';
 import type { ClusterOverview } from '#core/model';
 import type {
   OverviewPage,
@@ -11,27 +12,31 @@ import type {
 } from '../../protocol/clusters';
 import { workspacePage } from '../../report/all-clusters/workspace-page';
 import { languageOf, type Session, sessionLanguage } from '../session';
-import { inputUrisByPath, withListedDocument } from './clusters';
+import { withListedFile } from './listed-file';
 import { LastAnswers } from './while-unchanged';
 
 const lastRows = new LastAnswers<readonly string[]>();
 
 /** Answers `regionwise/overviewRows`. A file that is gone has no rows, and a job that was stopped gives null. */
-export async function overviewRows(
+export function overviewRows(
   session: Session,
   { uri }: OverviewRowsParams,
   token: CancellationToken,
 ): Promise<OverviewRowsAnswer | null> {
-  const answer = await withListedDocument(session, uri, async (document) => {
-    session.documents.read(document);
-    const params = { path: document.path, language: languageOf(session, uri) };
-    const files = inputUrisByPath(session, document);
-    const rows = await lastRows.whileUnchanged(session, document, params, () =>
-      session.jobRunner.run({ job: 'overviewRows', params, document, token }),
-    );
-    return rows === undefined ? null : { rows, files };
+  return withListedFile<OverviewRowsAnswer | null>(session, uri, {
+    recognised: async (document, files) => {
+      const params = { path: document.path, language: languageOf(session, uri) };
+      const rows = await lastRows.whileUnchanged(session, document, params, () =>
+        session.jobRunner.run({ job: 'overviewRows', params, document, token }),
+      );
+      return rows === undefined ? null : { rows, files };
+    },
+    // Such a row has no figures, so it needs no worker.
+    other: (listed, files) => ({
+      rows: toEnd(workingOutRows(listed)).map((row) => JSON.stringify(row)),
+      files,
+    }),
   });
-  return answer === undefined ? { rows: [], files: {} } : answer;
 }
 
 /** Answers `regionwise/overviewPage`. */

@@ -1,7 +1,8 @@
 import { type Language, render, translate } from '#core/base';
 import type { Analysis } from '#core/check';
+import { unusableVerdict } from '#core/commands';
 import type { Cluster } from '#core/input';
-import { statusMarks } from '#core/model';
+import { type OutcomeStatus, statusMarks } from '#core/model';
 import { inlineMarkdown } from '#core/present';
 import { blockingUnreadFile, templateRefusal, unanswerable, unreadHeadlines } from '#core/workspace';
 import type { ReportTab } from '../../protocol/requests';
@@ -24,14 +25,21 @@ export function refusalLensAnswer(
   cluster: Cluster,
   analysis: Analysis,
   language: Language,
-): (LensAnswer & { readonly sentence: string }) | undefined {
+): (LensAnswer & { readonly sentence: string; readonly status: OutcomeStatus }) | undefined {
   const problem = unanswerable(cluster, analysis);
   if (problem === undefined) return undefined;
   const sentence = render(problem, language);
   const unreadableFile = blockingUnreadFile(cluster, analysis);
+  const { status } = unusableVerdict({ cluster, path: cluster.path }, analysis, language);
   const title =
     unreadableFile === undefined
       ? translate(templateRefusal(cluster, analysis) ? messages.notFilledIn : messages.tooLarge, language)
-      : `${statusMarks.unknown} ${render(unreadHeadlines(unreadableFile)[0], language)}`;
-  return { titles: [title, '?'], markdown: inlineMarkdown(sentence), tab: 'overview', sentence };
+      : `${statusMarks[status]} ${render(unreadHeadlines(unreadableFile)[0], language)}`;
+  return {
+    titles: [title, statusMarks[status]],
+    markdown: inlineMarkdown(sentence),
+    tab: 'overview',
+    sentence,
+    status,
+  };
 }

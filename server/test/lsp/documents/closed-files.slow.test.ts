@@ -109,7 +109,7 @@ describe('language server: closed files on a disk', () => {
       assert.ok(html.includes(name));
       assert.doesNotMatch(html, /Survives the loss of any one zone</);
       const titles = await lensTitles(uri);
-      assert.equal(titles[0], `? ${name} cannot be read`);
+      assert.equal(titles[0], `✕ ${name} cannot be read`);
       assert.doesNotMatch(titles.join(), /✓/);
       const { clusters } = await client.request<ClustersAnswer>('regionwise/clusters', {
         uri,
@@ -117,7 +117,7 @@ describe('language server: closed files on a disk', () => {
       });
       assert.deepEqual(
         [clusters[0]?.tree?.status, clusters[0]?.tree?.detail],
-        ['unknown', `${name} cannot be read`],
+        ['failed', `${name} cannot be read`],
       );
       const shown = (await client.pull(uri)).items.find(({ message }) => String(message).includes(path));
       assert.match(String(shown?.message), cause);
@@ -129,7 +129,7 @@ describe('language server: closed files on a disk', () => {
     desk.write({ 'topology.yaml': healthy, [dump]: '' });
     assert.deepEqual(
       new Set(await lensTitles(open(planText, plan))),
-      new Set(['? store.json cannot be read']),
+      new Set(['✕ store.json cannot be read']),
     );
   });
 

@@ -53,8 +53,8 @@ describe('language server: the lenses of a plan', () => {
   it('name the syntax error of a plan that was never read without one', async () => {
     const uri = open('workload: { data: 1 TB }\nobjectives: { survive: zone }\nhardware: [\n', healthy);
     assert.deepEqual(await lenses(uri), [
-      'workload: ? The file has a syntax error',
-      'objectives: ? The file has a syntax error',
+      'workload: ✕ The file has a syntax error',
+      'objectives: ✕ The file has a syntax error',
     ]);
   });
 

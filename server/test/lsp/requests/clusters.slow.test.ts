@@ -105,6 +105,19 @@ describe('regionwise/clusters', () => {
     );
   });
 
+  for (const run of [{ fail: 'zone=z1' }, { operation: 'maintenance' }])
+    it(`answers both the user and a rerun of ${JSON.stringify(run)} that overlaps it`, async () => {
+      const answers = await Promise.all(
+        [false, true].map((isRerun) =>
+          client.request<SimulateAnswer | null>('regionwise/simulate', { uri, ...run, isRerun }),
+        ),
+      );
+      assert.deepEqual(
+        answers.map((answer) => answer?.story !== undefined),
+        [true, true],
+      );
+    });
+
   it('marks what a simulation of this cluster took down, and of no other', async () => {
     const { lines } = await client.request<SimulateAnswer>('regionwise/simulate', { uri, fail: 'zone=z2' });
     const down = lines.flatMap((line) => line.down ?? []);
@@ -115,8 +128,11 @@ describe('regionwise/clusters', () => {
     assert.deepEqual([await marked(uri), await marked('file:///copy/topology.yaml')], [['z2'], []]);
   });
 
-  it('gives no verdict while the text is broken', async () => {
+  it('gives a ✕ and no parts while the text is broken', async () => {
     const tree = await treeOf({ uri: client.open(`${healthy}global: [\n`) });
-    assert.deepEqual([tree?.status, tree?.detail], ['unknown', 'The file has a syntax error']);
+    assert.deepEqual(
+      [tree?.status, tree?.detail, tree?.children],
+      ['failed', 'The files cannot be used', []],
+    );
   });
 });

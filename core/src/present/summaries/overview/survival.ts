@@ -1,7 +1,7 @@
 /** Says in a few words which loss a cluster survives, for its row among all clusters. */
 
 import { formatIn, type Language, type Template, tr } from '../../../base/messages/message';
-import { hasUnreadFile, type OutcomeStatus } from '../../../model/results/outcome';
+import { hasUnreadFile, markOf, type OutcomeStatus } from '../../../model/results/outcome';
 import type { ClusterRow } from '../../../model/results/overview/overview-result';
 import type { SurviveResult } from '../../../model/results/results';
 import { serviceBreach } from '../../../model/results/state';
@@ -14,6 +14,7 @@ const messages = {
   notEven: tr('not even a {level}'),
   not: tr('not every {level}'),
   down: tr('down now'),
+  refused: tr('cannot be deployed'),
   unknown: tr('unknown'),
 };
 
@@ -32,7 +33,8 @@ export function survivalOf(
   const likely = survivedLevel(levels);
   const survived = likely ? levels.slice(0, levels.indexOf(likely) + 1) : [];
   const guessed = survived.findIndex(({ one }) => one && serviceBreach(one.example)?.status === 'unknown');
-  const known = hasUnreadFile(result) ? undefined : guessed < 0 ? likely : survived[guessed - 1];
+  const isRefused = markOf(result, 'files') === 'failed';
+  const known = isRefused || hasUnreadFile(result) ? undefined : guessed < 0 ? likely : survived[guessed - 1];
   const survives = known?.name ?? null;
   const next = levels[survived.length];
   const isFatal = next?.one !== undefined && markOfLoss(next.one.example) === 'failed';
@@ -42,6 +44,7 @@ export function survivalOf(
     const status = outcome.status === 'failed' ? 'failed' : 'warning';
     return { survives, survival: cell(status, isSmall ? messages.notEven : messages.not, next.name) };
   }
+  if (isRefused) return { survives, survival: cell('failed', messages.refused) };
   if (likely === undefined || hasUnreadFile(result))
     return { survives, survival: cell('unknown', messages.unknown) };
   const survival =
