@@ -11,6 +11,7 @@ import { sizingVerdict } from '../answers/size/quick-size';
 import { asStated, provenOf } from '../answers/size/schedule/expected';
 import { survivalOutcome } from '../answers/survive/survive';
 import { syntaxRefusal } from '../base/findings/broken-text';
+import type { Finding } from '../base/findings/finding';
 import { type Language, type Message, message, tr } from '../base/messages/message';
 import { rendered } from '../base/messages/rendered';
 import { printDuration } from '../base/units/print';
@@ -140,9 +141,12 @@ function isBroken({ cluster, path }: FoundCluster, workspace: Workspace): boolea
   if (brokenRelatedFile(cluster, workspace)) return true;
   // The placeholders of a template may be the cause of its errors.
   if (templateRefusal(cluster, workspace)) return false;
+  if (syntaxRefusal(files)) return true;
+  // Another manifest or a patch may add what Kubernetes misses in a part of a cluster, but it cannot mend the YAML.
+  const isFinal = ({ code }: Finding) => !cluster.kubernetes || code.startsWith('yaml/');
   return (
-    syntaxRefusal(files) !== undefined ||
-    (cluster.fragment && clusterErrors(cluster, workspace).some((error) => refusesCluster(error, cluster)))
+    cluster.fragment &&
+    clusterErrors(cluster, workspace).some((error) => isFinal(error) && refusesCluster(error, cluster))
   );
 }
 

@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
@@ -14,6 +14,8 @@ export async function clusterView(workbench: Workbench, editor: Editor, tally: T
     'the side bar shows a closed file’s verdict and down nodes, and fails a machine',
     async () => {
       await workbench.closeAll();
+      // The file that the import must not overwrite would get a row too, and only a single cluster is expanded.
+      rmSync(join(emptyFolder(editor), 'topology.yaml'));
       writeFileSync(
         join(emptyFolder(editor), 'shop/second.scenario.yaml'),
         'topology: topology.yaml\nevents: [{ at: 0 s, fail: machine=10.8.2.2 }]\n',

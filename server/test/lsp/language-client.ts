@@ -15,6 +15,7 @@ import type {
 } from 'vscode-languageserver';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import { namesAmong } from '#core/workspace';
+import type { ReadFileAnswer } from '#server/protocol/files';
 import type { StatusParams } from '#server/protocol/requests';
 import { BatchingWriter } from './batching-writer';
 import { serverHere } from './server-here';
@@ -114,7 +115,7 @@ export class LanguageClient {
       ({ items }: { items: { section?: string; scopeUri?: string }[] }) =>
         items.map(({ section, scopeUri }) => options.settingsOf?.(section, scopeUri) ?? this.settings),
     );
-    connection.onRequest('regionwise/readFile', async ({ uri }: { uri: string }) => {
+    connection.onRequest('regionwise/readFile', async ({ uri }: { uri: string }): Promise<ReadFileAnswer> => {
       this.asked.push(uri);
       await options.beforeRead?.(uri);
       if (options.locked?.has(uri)) return { unreadable: 'EACCES' };

@@ -84,6 +84,12 @@ describe('the clusters of an overview', () => {
       'failed',
     ],
     ['an error page as its plan file', beside('topology.plan.yaml', '<html/>'), /as a plan file/, 'failed'],
+    [
+      'a manifest that has only a part of PD',
+      asTopology(`${manifest('b', 'shop').split('  pd:')[0]}  pd: { replicas: 3 }\n`),
+      /only a part of a cluster/,
+      'unknown',
+    ],
     ['no PD', asTopology(scaleOut), /only a part of a cluster/, 'unknown'],
     [
       'a template',

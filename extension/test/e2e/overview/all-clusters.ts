@@ -62,8 +62,14 @@ export async function allClusters(workbench: Workbench, editor: Editor, tally: T
     await settled().getByText('All 5 clusters need attention').waitFor();
     for (const name of ['misspelt', 'three-zones', 'one-letter'])
       await row(new RegExp(`^${name}✕`)).waitFor();
-    await workbench.clickUntil(
-      workbench.page.locator('.activitybar').getByRole('tab', { name: 'Regionwise', selected: false }),
+    // An earlier walk may have left the side bar open.
+    const icon = workbench.page
+      .locator('.activitybar')
+      .getByRole('tab', { name: 'Regionwise', selected: false });
+    await workbench.repeatUntil(
+      async () => {
+        if (await icon.isVisible()) await icon.click();
+      },
       sideBarRow(/^three-zones\s*The files cannot be used/),
     );
     await sideBarRow(/./).locator('.codicon-close').nth(4).waitFor();
