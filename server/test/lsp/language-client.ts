@@ -115,7 +115,7 @@ export class LanguageClient {
       ({ items }: { items: { section?: string; scopeUri?: string }[] }) =>
         items.map(({ section, scopeUri }) => options.settingsOf?.(section, scopeUri) ?? this.settings),
     );
-    connection.onRequest('regionwise/readFile', async ({ uri }: { uri: string }): Promise<ReadFileAnswer> => {
+    connection.onRequest<ReadFileAnswer, void>('regionwise/readFile', async ({ uri }: { uri: string }) => {
       this.asked.push(uri);
       await options.beforeRead?.(uri);
       if (options.locked?.has(uri)) return { unreadable: 'EACCES' };

@@ -54,12 +54,15 @@ export async function allClusters(workbench: Workbench, editor: Editor, tally: T
 
   await tally.step('a ruined file keeps its row, on that page and in the side bar', async () => {
     const sideBarRow = (hasText: RegExp) => workbench.page.locator('.sidebar .monaco-list-row', { hasText });
-    write('misspelt', faultyText.replaceAll('_servers', '_server'));
     write('three-zones', '<html><body>502 Bad Gateway</body></html>\n');
     writeFileSync(pathOf('one-letter/topology.plan.yaml'), 'workload: [');
     writeFileSync(pathOf('broken/prod.yaml'), '');
     writeFileSync(pathOf('broken/prod.plan.yaml'), 'workload: { data: 1 TB }\n');
-    await settled().getByText('All 5 clusters need attention').waitFor();
+    // The file watcher may miss a file that is written right after its folder was made.
+    await workbench.repeatUntil(
+      async () => write('misspelt', faultyText.replaceAll('_servers', '_server')),
+      settled().getByText('All 5 clusters need attention'),
+    );
     for (const name of ['misspelt', 'three-zones', 'one-letter'])
       await row(new RegExp(`^${name}✕`)).waitFor();
     // An earlier walk may have left the side bar open.
