@@ -14,6 +14,17 @@ const onlyJudgeUses = (name, model, ...others) => ({
   to: { path: `^core/src/${model}` },
 });
 
+/** Only these files of the server may import a module. All paths are below `server/src`. */
+const onlyServerFiles = (name, to, files) => ({
+  name,
+  severity: 'error',
+  from: { path: '^server/src/', pathNot: `^server/src/(${files.join('|')})\\.ts$` },
+  to,
+});
+
+/** The parts of `readFiles`, which is the command line's only reader of a cluster's files. */
+const readerParts = 'read|related-files|state|revision|expand|settings|candidates|entries|long-file';
+
 /** The folders of the core. Each imports only those before it. */
 const layers = [
   'base',
@@ -59,6 +70,28 @@ module.exports = {
       severity: 'error',
       from: { path: '^(server|extension)/src/', pathNot: '^server/src/cli/live/client\\.ts$' },
       to: { dependencyTypes: ['core'], path: '^(node:)?(https?|http2|net|tls|dgram|dns)(/|$)' },
+    },
+    // A new reader would need the disk. Call `readFiles` instead, or the editor's `Documents`.
+    onlyServerFiles('one-reader-of-files', { path: '^(node:)?fs(/|$)|^server/src/files/node-disk' }, [
+      `cli/files/(${readerParts}|location|spelling|bounded)`,
+      'files/node-disk|lsp/node|git|rule-pages/page-text',
+      // These write files, or read what is no cluster: the input of `import`, a baseline, or a certificate.
+      'cli/files/(drafts|put|replace|write-new|protected|update-folder|read-named)',
+      'cli/(main|terminal|output/deliver|commands/check-baseline|commands/design)',
+    ]),
+    onlyServerFiles(
+      'reader-is-used-whole',
+      { path: '^server/src/cli/files/(related-files|revision|settings)\\.ts$' },
+      ['cli/files/read'],
+    ),
+    onlyServerFiles('one-runner-sets-exit-codes', { path: '^server/src/cli/exit\\.ts$' }, [
+      'cli/(gate|run|main)',
+    ]),
+    {
+      name: 'one-way-into-the-core',
+      severity: 'error',
+      from: { path: '^core/src/', pathNot: '^core/src/commands/(library/open|index)\\.ts$' },
+      to: { path: '^core/src/commands/library/(pasted|set-keys)\\.ts$' },
     },
     {
       name: 'server-uses-entry-files',

@@ -14,8 +14,8 @@ import type { CheckedFile, CheckResult, FindingResult, FixResult } from '../mode
 import { countBySeverity } from '../model/results/severity';
 import { wholeClusters } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
+import { isAnswerable } from '../workspace/open';
 import { listWarnings } from '../workspace/record/findings';
-import { unanswerable } from '../workspace/unanswerable';
 import { unappliedPatches } from '../workspace/unapplied-patches';
 import { type Analysis, type AnalysisOptions, analyse } from './analyse';
 import { fixesOf, offeredEdits } from './offered-fixes';
@@ -64,9 +64,7 @@ export function toCheckResult(analysis: Analysis, offered = offeredFixesOf(analy
   );
   const daysByPlan = new Map(
     [...analysis.plans].flatMap(([cluster, plan]) =>
-      plan.asOf && !cluster.fragment && !unanswerable(cluster, analysis)
-        ? [[plan.path, figureDaysOf(cluster, plan)]]
-        : [],
+      plan.asOf && isAnswerable(cluster, analysis) ? [[plan.path, figureDaysOf(cluster, plan)]] : [],
     ),
   );
   const datedPlans = [...daysByPlan].map(([path, days]) => ({ path, ...days }));

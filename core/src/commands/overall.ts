@@ -137,7 +137,7 @@ export function unusableVerdict(
 function isBroken({ cluster, path }: FoundCluster, workspace: Workspace): boolean {
   const paths = cluster ? filesOf(cluster) : [path];
   const files = workspace.files.filter((file) => paths.includes(file.path));
-  if (cluster === undefined) return !files.some(templateIn);
+  if (cluster === undefined) return !files.some((file) => file.foundAs === 'stray' || templateIn(file));
   if (brokenRelatedFile(cluster, workspace)) return true;
   // The placeholders of a template may be the cause of its errors.
   if (templateRefusal(cluster, workspace)) return false;

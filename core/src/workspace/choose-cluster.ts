@@ -26,6 +26,7 @@ const messages = {
   fragment: tr(
     '{path} describes only a part of a cluster ({missing} is missing). Add the file of the whole cluster.',
   ),
+  part: tr('{path} does not describe a whole cluster.<cli> `regionwise check` shows why.</cli>'),
   patch: tr(
     '{path} is a Kustomize patch. Pipe in the merged manifest, as in `kubectl kustomize .<cli> | regionwise survive -`.</cli>',
   ),
@@ -105,7 +106,8 @@ export function fragmentProblem(fragment: Cluster, workspace: Workspace): Messag
   const args = { path: fragment.path, missing: fragment.missing.join(', ') };
   const files = workspace.files.filter(({ path }) => path === fragment.path);
   const isOnlyNamed = fragment.kind === 'tiup-scale-out' && args.missing === '';
-  const template = fragment.isPatch ? messages.patch : isOnlyNamed ? messages.scaleOut : messages.fragment;
+  const ofPart = args.missing === '' ? messages.part : messages.fragment;
+  const template = fragment.isPatch ? messages.patch : isOnlyNamed ? messages.scaleOut : ofPart;
   return unanswerable(fragment, workspace) ?? syntaxRefusal(files) ?? message(template, args);
 }
 

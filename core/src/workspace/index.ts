@@ -10,6 +10,7 @@ export {
   isDumpName,
   isHistoryName,
   isLocalYaml,
+  isPlacementName,
   isPlanName,
   isScenarioName,
   isWorthReading,
@@ -17,7 +18,7 @@ export {
   mayBelong,
   mayConcernCluster,
 } from './neighbours';
-export { isAnswerable, open, openIn, runningOf } from './open';
+export { isAnswerable, openIn, runningOf } from './open';
 export { isKustomizeInput } from './overlays';
 export { isSameName, nameOf, relativePath, resolvePath, sameFolder, withSlashes } from './paths';
 export { planPath } from './plans';
@@ -41,7 +42,6 @@ export {
 } from './tree/neighbourhood';
 export { isInState, isOutput, roleInState } from './tree/saved-state';
 export { alternativesSuffix, isSearchedFolder, namesAmong } from './tree/subfolders';
-export { unanswerable } from './unanswerable';
 export { templateRefusal } from './unfilled';
 export { unreadParts } from './unread';
 export type { Workspace } from './workspace';

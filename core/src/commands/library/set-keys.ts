@@ -8,10 +8,10 @@ import { planChanges } from '../../generate/what-if/rewrite';
 import type { Cluster } from '../../input/cluster/cluster';
 import { chooseCluster } from '../../workspace/choose-cluster';
 import type { InputFile } from '../../workspace/files';
+import { isAnswerable } from '../../workspace/open';
 import { planPath } from '../../workspace/plans';
 import { proposalOf } from '../../workspace/proposal/proposal';
 import { scenarioTargets } from '../../workspace/scenario-targets';
-import { unanswerable } from '../../workspace/unanswerable';
 import { openWorkspace, type Workspace } from '../../workspace/workspace';
 import type { AnswerOptions } from '../answer';
 import { openProposal } from '../open-proposal';
@@ -51,7 +51,7 @@ export function withSetKeys(
     const measured =
       proposal?.ok && proposal.result.cluster.path === cluster?.path ? proposal.result : undefined;
     const flagged =
-      cluster && !cluster.fragment && unanswerable(cluster, workspace) === undefined
+      cluster && isAnswerable(cluster, workspace)
         ? withFlags(proposalOf(workspace, cluster), { set }, { keepsDumps: true, measured })
         : undefined;
     if (flagged?.ok === false && isAsked && !isCheck) return flagged;

@@ -20,7 +20,8 @@ import {
 import type { InputFile } from '../../workspace/files';
 import { withoutLaterStates } from '../../workspace/joining';
 import { planPath } from '../../workspace/plans';
-import { unreadFindings } from '../../workspace/record/findings';
+import { lostTopology, unreadFindings } from '../../workspace/record/findings';
+import { hiddenTopology } from '../../workspace/record/strays';
 import { isFoundTemplate } from '../../workspace/tree/scopes';
 import { unreadTopologyProblem } from '../../workspace/unread';
 import { labelledByFolder, namesOf } from './names';
@@ -28,9 +29,6 @@ import { labelledByFolder, namesOf } from './names';
 const messages = {
   none: tr(
     'No TiDB cluster was found. Regionwise looks for TiUP topologies, which have `pd_servers` and `tikv_servers`, and for the manifests of TiDB Operator, such as a TidbCluster.',
-  ),
-  noTopology: tr(
-    '{path} has a plan file, but is neither a TiUP topology nor a manifest of TiDB Operator. Restore the file, or download it again.',
   ),
   tooMany: tr(
     'The files describe {count} clusters, and an overview shows at most {most}. Name fewer folders.',
@@ -120,6 +118,8 @@ function unreadTopologies(analysis: Analysis): Found[] {
     const plan = planPath(path) === path ? undefined : plans.get(planPath(path));
     if (unreadable && isMeantAsTopology(path, analysis))
       return { cluster: undefined, problem: unreadable, path };
+    const hidden = hiddenTopology(file, analysis);
+    if (hidden) return { cluster: undefined, problem: hidden, path };
     // The file may have been read only because its plan file was requested.
     const isRequested = !companion || (plan !== undefined && !plan.companion);
     if (!isRequested || read.clusters.length > 0 || isFoundTemplate(file)) return [];
@@ -129,7 +129,7 @@ function unreadTopologies(analysis: Analysis): Found[] {
       syntaxRefusal([file]) ??
       unreadTopologyProblem({ ...analysis, files: [file] }) ??
       emptyRefusal([file]) ??
-      (plan && read.kind === 'none' ? message(messages.noTopology, { path }) : undefined);
+      lostTopology(file, analysis);
     return problem ? { cluster: undefined, problem, path } : [];
   });
 }

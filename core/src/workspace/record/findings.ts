@@ -1,7 +1,7 @@
 /** Turns the doubts of the record into findings, for `check` and the editor. */
 
 import { isEmptyYaml } from '../../base/findings/broken-text';
-import { type Finding, newFinding } from '../../base/findings/finding';
+import type { Finding } from '../../base/findings/finding';
 import { type Message, message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
 import type { ParsedFile, Place } from '../../base/text/tree/node';
@@ -9,10 +9,11 @@ import { isSql } from '../../base/text/yaml/directives';
 import type { Cluster } from '../../input/cluster/cluster';
 import { isIn } from '../../input/cluster/described-in';
 import { isPlanName } from '../neighbours';
-import { nameOf } from '../paths';
+import { nameOf, sameFolder } from '../paths';
 import { planPath } from '../plans';
-import type { Workspace } from '../workspace';
+import type { AnalysedFile, Workspace } from '../workspace';
 import { recordOf, unreadFiles } from './record';
+import { hiddenTopology, strayCode } from './strays';
 
 const misnamed = tr(
   'This file is named like the plan file of {topology}, but has none of the keys of a plan file, so it is not used. A plan file begins with `workload:`, `hardware:` or `objectives:`.',
@@ -61,23 +62,43 @@ export function unreadFindings(workspace: Workspace): Finding[] {
       };
     }),
   );
-  return [...ofClusters, ...lostTopologies(workspace)];
+  return [...ofClusters, ...workspace.files.flatMap((file) => topologyFindings(file, workspace))];
 }
 
-/** Reports each file that should have a cluster and has none, such as the empty file that a failed export leaves. */
-function lostTopologies({ files }: Workspace): Finding[] {
-  return files.flatMap(({ path, parsed, read, unreadable }) => {
-    if (read.kind !== 'none' || unreadable || !/\.ya?ml$/i.test(path) || isPlanName(path)) return [];
-    const hasPlan = files.some((file) => file.path === planPath(path) && file.read.kind === 'plan');
-    // Other tools have a `topology.yaml` too, which is valid YAML with keys.
-    const isDamaged =
-      parsed.problems.length > 0 || !parsed.documents.some(({ root }) => root?.kind === 'map');
-    if (!hasPlan && !(isDamaged && /^topology\.ya?ml$/i.test(nameOf(path)))) return [];
-    const template = isEmptyYaml(parsed.text) ? lost.empty : lost.other;
-    return newFinding('regionwise/no-cluster', 'error', firstLineOf(parsed), template, {
-      args: { name: nameOf(path) },
-    });
-  });
+/** Reports a file that should give a cluster, and does not. */
+function topologyFindings(file: AnalysedFile, workspace: Workspace): Finding[] {
+  const cause = lostTopology(file, workspace);
+  const hidden = hiddenTopology(file, workspace);
+  // A hidden file was not requested, so its finding stands in a requested file of its folder.
+  const beside =
+    hidden && workspace.files.find(({ path, companion }) => !companion && sameFolder(path, file.path));
+  const rest = { related: [], fixes: [] };
+  if (cause)
+    return [
+      {
+        code: 'regionwise/no-cluster',
+        severity: 'error',
+        message: cause,
+        at: firstLineOf(file.parsed),
+        ...rest,
+      },
+    ];
+  return beside
+    ? [{ code: strayCode, severity: 'warning', message: hidden, at: firstLineOf(beside.parsed), ...rest }]
+    : [];
+}
+
+/** Says why a file that is meant as a topology has no cluster, such as the empty file that a failed export leaves. */
+export function lostTopology(
+  { path, parsed, read, unreadable }: AnalysedFile,
+  { files }: Workspace,
+): Message | undefined {
+  if (read.kind !== 'none' || unreadable || !/\.ya?ml$/i.test(path) || isPlanName(path)) return undefined;
+  const hasPlan = files.some((file) => file.path === planPath(path) && file.read.kind === 'plan');
+  // Other tools have a `topology.yaml` too, which is valid YAML with keys.
+  const isDamaged = parsed.problems.length > 0 || !parsed.documents.some(({ root }) => root?.kind === 'map');
+  if (!hasPlan && !(isDamaged && /^topology\.ya?ml$/i.test(nameOf(path)))) return undefined;
+  return message(isEmptyYaml(parsed.text) ? lost.empty : lost.other, { name: path });
 }
 
 function firstLineOf({ path, text }: ParsedFile): Place {

@@ -2,17 +2,16 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
-import { firstSyntaxError } from '../../base/findings/broken-text';
 import { type Message, message, tr } from '../../base/messages/message';
+import { paragraph } from '../../base/messages/punctuation';
 import type { Cluster } from '../../input/cluster/cluster';
 import { filesOf } from '../../input/cluster/described-in';
-import { mayBeOurs } from '../../input/formats/sniff';
 import { isPlanName } from '../neighbours';
-import { commonFolder, folderOf, nameOf } from '../paths';
+import { commonFolder, folderOf, nameOf, sameFolder } from '../paths';
 import { planPath } from '../plans';
+import { type StrayKind, strayKindOf } from '../tree/stray-kinds';
 import type { AnalysedFile, Workspace } from '../workspace';
 import type { FileEntry } from './entry';
-import { type StrayKind, strayKindOf } from './stray-kinds';
 import { unknownObjects } from './unknown-objects';
 
 const messages = {
@@ -26,7 +25,7 @@ const messages = {
   rename: tr('Give {path} the ending {ending}, or move it out of the folder.'),
   empty: tr('{path} is empty. The command that wrote it may have failed.'),
   page: tr('{path} holds a web page, such as the error page of a failed download.'),
-  broken: tr('{path} looks like a file of this cluster, but is not valid in line {line}.'),
+  broken: tr('{path} looks like a file of this cluster, but breaks off or has a syntax error.'),
   restore: tr('Restore {path}, or move it out of the folder.'),
   unsearched: tr(
     'The folder of {topology} has too many files or subfolders, so the search for its rules and policies ended before {path}.',
@@ -57,20 +56,34 @@ const straysIn = remembered((files: readonly AnalysedFile[]) => {
   const strays = files.flatMap((file): Stray[] => {
     const { path, parsed, read, unreadable, dump, kubectl, history, pasted, companion, inFolder } = file;
     if (dump || kubectl || history || pasted || file.foundAs === 'unsearched') return [];
-    const isBroken = read.kind === 'none' && parsed.problems.length > 0 && isMeantAsOurs(file);
-    const kind = unreadable ? strayKindOf({ ...parsed, unreadable }) : isBroken ? 'damaged' : kindOf(parsed);
+    const kind = unreadable
+      ? strayKindOf({ ...parsed, unreadable })
+      : isBrokenManifest(file)
+        ? 'damaged'
+        : kindOf(parsed);
     if (kind !== 'damaged') return kind ? [{ file, kind }] : [];
     // A file with a plan file of its own is another cluster's topology.
-    const isAccounted = isPlanName(path) || files.some((other) => other.path === planPath(path));
+    const isAccounted =
+      read.kind !== 'none' || isPlanName(path) || files.some((other) => other.path === planPath(path));
     return (companion || inFolder) && !isAccounted ? [{ file, kind }] : [];
   });
   return groupBy(strays, ({ file }) => folderOf(file.path));
 });
 
-function isMeantAsOurs({ path, parsed }: AnalysedFile): boolean {
+function isBrokenManifest({ parsed, read }: AnalysedFile): boolean {
   const hasError = parsed.problems.some(({ code }) => !/^yaml\/(?:template|too-large)$/.test(code));
-  const isManifest = /^apiVersion:\s*["']?(?:core\.)?pingcap\.com\//m.test(parsed.text);
-  return hasError && (/\.json$/i.test(path) ? mayBeOurs(path, parsed.text) : isManifest);
+  return (
+    read.kind === 'none' && hasError && /^apiVersion:\s*["']?(?:core\.)?pingcap\.com\//m.test(parsed.text)
+  );
+}
+
+/** Says of a topology or a manifest that its name hides it, if its folder has no other cluster. */
+export function hiddenTopology(file: AnalysedFile, { clusters }: Workspace): Message | undefined {
+  const { path, parsed, foundAs } = file;
+  if (foundAs !== 'stray' || kindOf(parsed) !== '.yaml') return undefined;
+  return clusters.some((cluster) => sameFolder(cluster.path, path))
+    ? undefined
+    : paragraph([message(messages.misnamed, { path }), message(messages.rename, { path, ending: '.yaml' })]);
 }
 
 /** Returns the entries of the stray files beside a cluster, and of those that a search did not reach. */
@@ -122,10 +135,9 @@ function entriesOf({ file, kind }: Stray, cluster: Cluster, workspace: Workspace
             message(messages.rename, { path, ending: kind }),
           ),
         ];
-  const line = /^\s*</.test(parsed.text) ? undefined : firstSyntaxError([file])?.line;
-  const cause =
-    line !== undefined ? messages.broken : /\S/.test(parsed.text) ? messages.page : messages.empty;
-  const reason = unreadable ?? message(cause, { path, line: line ?? 0 });
+  const isPage = /^\s*<[!?a-z]/i.test(parsed.text);
+  const cause = isPage ? messages.page : /\S/.test(parsed.text) ? messages.broken : messages.empty;
+  const reason = unreadable ?? message(cause, { path });
   return [{ ...leftOut(path, reason, message(messages.restore, { path })), use: 'not-understood' }];
 }
 
@@ -133,8 +145,7 @@ function entriesOf({ file, kind }: Stray, cluster: Cluster, workspace: Workspace
 function planEntries(path: string, cluster: Cluster, { clusters, plans, files }: Workspace): FileEntry[] {
   const topology = cluster.base ?? cluster.path;
   const isTaken = files.some((file) => planPath(file.path).toLowerCase() === path.toLowerCase());
-  const stemOf = (one: string) =>
-    one.toLowerCase().replace(/(?:[._-]plan)?(?:\.\w+)*?(?:\.ya?ml|\.plan)?(?:\.\w+)?$/, '');
+  const stemOf = (one: string) => one.toLowerCase().replace(/(?:[._-]plan|\.ya?ml|\.txt)+$/, '');
   const namesakes = clusters.filter((one) => stemOf(one.path) === stemOf(path)).map((one) => one.path);
   const hasOwn = plans.has(cluster);
   const isRival = path.toLowerCase().replace(/yml$/, 'yaml') === planPath(topology).toLowerCase();

@@ -6,6 +6,7 @@ import { parseFile } from '../../base/text/parse';
 import type { ParsedFile, YamlNode } from '../../base/text/tree/node';
 import { asMap, entries, find, mapAt, resolve, scalarsWhere, textAt } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
+import { harmlessKinds } from '../tree/harmless-names';
 import type { FileEntry } from './entry';
 
 const messages = {
@@ -18,43 +19,8 @@ const messages = {
   clause: tr('the {kind} “{name}” is not counted'),
 };
 
-/** These kinds only route to Pods or watch them, or have Pods or volumes of their own. */
-const harmlessKinds = new Set([
-  ...['Service', 'NetworkPolicy', 'CiliumNetworkPolicy', 'AuthorizationPolicy', 'PeerAuthentication'],
-  ...[
-    'ServiceMonitor',
-    'PodMonitor',
-    'PodMonitoring',
-    'VMServiceScrape',
-    'VMPodScrape',
-    'Prometheus',
-    'PodLogs',
-  ],
-  ...[
-    'Deployment',
-    'StatefulSet',
-    'DaemonSet',
-    'ReplicaSet',
-    'Job',
-    'CronJob',
-    'Pod',
-    'PersistentVolumeClaim',
-  ],
-  ...['ConfigMap', 'Secret', 'CustomResourceDefinition', 'Kustomization', 'List'],
-]);
-
 /** The keys of `spec` by which an object selects Pods, or the set that has them. */
 const selectingKeys = ['selector', 'podSelector', 'targetRef', 'scaleTargetRef'];
-
-/** Returns false if a text certainly has no such object. */
-export function mayHaveUnknownObject(text: string): boolean {
-  return (
-    /(?:selector|targetRef):/i.test(text) &&
-    [...text.matchAll(/^(?:[ -] ){0,2}kind:\s*["']?(\w+)/gm)].some(
-      ([, kind = '']) => !harmlessKinds.has(kind),
-    )
-  );
-}
 
 /** A found file has no syntax tree, so that no finding can quote it. */
 const objectsIn = remembered(({ path, text, documents }: ParsedFile) =>

@@ -1,4 +1,4 @@
-/** Lists the names of files that cannot bear on a cluster. Every other file in its folder is looked into. */
+/** Lists the names of files and the kinds of objects that cannot bear on a cluster. All others are looked into. */
 
 const harmlessEndings = [
   // Documents, pictures, tables, reports and logs.
@@ -25,3 +25,28 @@ export function mayMatter(name: string, listing: readonly string[]): boolean {
     /^(.+?\.(?:ya?ml|json|sql|txt))[^a-z\d].*/i.exec(name)?.[1] ?? /^(.+\.\w+)~$/.exec(name)?.[1];
   return !harmlessName.test(name) && !(original !== undefined && listing.includes(original));
 }
+
+/** These kinds of Kubernetes objects only route to Pods or watch them, or have Pods or volumes of their own. */
+export const harmlessKinds: ReadonlySet<string> = new Set([
+  ...['Service', 'NetworkPolicy', 'CiliumNetworkPolicy', 'AuthorizationPolicy', 'PeerAuthentication'],
+  ...[
+    'ServiceMonitor',
+    'PodMonitor',
+    'PodMonitoring',
+    'VMServiceScrape',
+    'VMPodScrape',
+    'Prometheus',
+    'PodLogs',
+  ],
+  ...[
+    'Deployment',
+    'StatefulSet',
+    'DaemonSet',
+    'ReplicaSet',
+    'Job',
+    'CronJob',
+    'Pod',
+    'PersistentVolumeClaim',
+  ],
+  ...['ConfigMap', 'Secret', 'CustomResourceDefinition', 'Kustomization', 'List'],
+]);

@@ -32,10 +32,10 @@ import {
 } from '../neighbours';
 import { commonFolder, folderOf, isSameName, nameOf, resolvePath, sameFolder } from '../paths';
 import { planPath } from '../plans';
-import { strayKindOf } from '../record/stray-kinds';
 import { analyseFile } from '../workspace';
 import { mayMatter } from './harmless-names';
 import { isInState, isOutput, listsStoresOf, roleInState } from './saved-state';
+import { strayKindOf } from './stray-kinds';
 import { filesBelow, namesAmong } from './subfolders';
 
 interface Located {
@@ -278,7 +278,7 @@ function foundFiles<F extends Located>(
     main,
     ...own.map(({ file }) => file).filter(({ path }) => /\.ya?ml$/i.test(path)),
   ].flatMap((file) => view.analysed(file)?.read.clusters ?? []);
-  const folders = new Set(clusters.map(({ path }) => folderOf(path)));
+  const folders = new Set([main, ...clusters].map(({ path }) => folderOf(path)));
   const outputs = suspects.flatMap(({ loaded }) => (loaded && glanceAt(loaded).isOutput ? loaded : []));
   const lists = outputs.filter(({ text }) => clusters.some((cluster) => listsStoresOf(cluster, text)));
   // Other output of pd-ctl has no addresses, so it counts beside a list that has the cluster's.
@@ -290,7 +290,7 @@ function foundFiles<F extends Located>(
     const foundAs = (as: NonNullable<InputFile['foundAs']>) => [{ file, link, flags: { foundAs: as } }];
     if (loaded === undefined) return clusters.length > 0 ? foundAs('unsearched') : [];
     if (!folders.has(folderOf(isInState(file.path) ? folderOf(file.path) : file.path))) return [];
-    if (outputs.includes(loaded)) return isOwnOutput(loaded) ? foundAs('output') : [];
+    if (outputs.includes(loaded)) return clusters.length > 0 && isOwnOutput(loaded) ? foundAs('output') : [];
     const listing = view.namesBeside(file);
     // A plan file and the topology that it is named after are another cluster.
     const name = nameOf(file.path);
@@ -300,8 +300,11 @@ function foundFiles<F extends Located>(
     );
     const analysed = glanceAt(loaded).isRead ? view.analysed(file) : undefined;
     const isBroken = analysed?.read.kind === 'none' && analysed.parsed.problems.length > 0;
-    const isStray = isBroken || (glanceAt(loaded).isStray && !analysed?.read.clusters.length);
+    const isStray =
+      isBroken || (glanceAt(loaded).isStray && ['none', 'plan'].includes(analysed?.read.kind ?? 'none'));
     const isOwnPlan = clusters.some(({ path }) => isNamedAfter(name, nameOf(path)));
+    // Without a cluster, only a topology under a wrong name is worth knowing of.
+    if (clusters.length === 0) return strayKindOf(loaded) === '.yaml' ? foundAs('stray') : [];
     return isStray && (!isPaired || isOwnPlan) ? foundAs('stray') : [];
   });
 }

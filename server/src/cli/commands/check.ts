@@ -9,11 +9,12 @@ import {
   tr,
 } from '#core/base';
 import { check as checkFiles } from '#core/index';
-import { adviceForUnreadableFile, isKubectlOutput, isNamedAfterServer } from '#core/input';
+import { adviceForUnreadableFile, isKubectlOutput, isNamedAfterServer, isSettings } from '#core/input';
 import { atLeast, type CheckResult, type FindingResult } from '#core/model';
 import {
   type InputFile,
   isKustomizeInput,
+  isPlacementName,
   nearestSetting,
   type SettingsByPath,
   settingsAmong,
@@ -107,7 +108,9 @@ async function run(call: Call): Promise<Ending | UsageRefusal> {
   const baseline = await openBaseline(call);
   if (isRefusal(baseline)) return baseline;
   const stdinFilename = flags.text('stdin-filename');
-  const originalInput = await readFiles(call.paths, terminal, { state: flags.text('state'), stdinFilename });
+  const originalInput = withOwnPlacement(
+    await readFiles(call.paths, terminal, { state: flags.text('state'), stdinFilename }),
+  );
   const settings = settingsAmong(originalInput.files);
   const language = flags.has('lang')
     ? call.language
@@ -150,7 +153,13 @@ async function run(call: Call): Promise<Ending | UsageRefusal> {
   const destinations = input.files.length === 0 && readErrors.length > 0 ? [] : outputDestinations;
   const writeErrors = await deliver(result, destinations, {
     texts: new Map(input.files.map(({ path, text }) => [path, text])),
-    print: { style: call.style, language, countsNotes, hasUnwrittenFixes: fixOutcome?.hasUnwrittenFixes },
+    print: {
+      style: call.style,
+      language,
+      countsNotes,
+      hasUnwrittenFixes: fixOutcome?.hasUnwrittenFixes,
+      isIncomplete: input.refusals.length + input.folderErrors.length > 0,
+    },
     terminal,
     write: fixOutcome?.usesStandardOutput === true ? terminal.err : terminal.out,
   });
@@ -173,6 +182,25 @@ function lacksContent(result: CheckResult, { files, stdinPath, hasFolder }: Inpu
   const isPipe = stdinPath === defaultStdinName;
   const isRemnant = ({ path, text }: InputFile) => isYamlName(path) && /^\s*(?:<|$)/.test(text);
   return hasFolder === true || isPipe || files.some((file) => !file.companion && isRemnant(file));
+}
+
+/** The rules and policies of a named topology get findings too, as they do if its folder is named. */
+function withOwnPlacement(input: InputSet): InputSet {
+  if (!input.files.some(({ path, companion }) => !companion && isYamlName(path) && !isSettings(path)))
+    return input;
+  const files = input.files.map((file): InputFile => {
+    const { companion, ...found } = file;
+    const { path, text, state, foundAs, isAmbiguous } = file;
+    const isOwn =
+      companion &&
+      !state &&
+      !foundAs &&
+      !isAmbiguous &&
+      isPlacementName(path) &&
+      !isKubectlOutput(path, text);
+    return isOwn ? { ...found, inFolder: true } : file;
+  });
+  return { ...input, files };
 }
 
 function refuseMisusedArguments(call: Call): UsageRefusal | undefined {

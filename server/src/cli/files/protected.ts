@@ -41,8 +41,8 @@ const reportStarts = [
   /^.+?:\d+:\d+ {2}\S+ {2}(?<code>\S+) {2}/,
   /^(?:No findings|(?:\d+ (?:error|warning|note|hint)s?,? ?)+) in \d+ files?(?:, \d+ silenced)?\r?\n/,
   /^(?:没有发现问题|\d.+)，共检查 \d+ 个文件/,
-  /^(?:Nothing was checked|Nothing to fix safely|The fixes below need your decision)[.:,]/,
-  /^(?:未检查任何内容|没有可安全修复的问题|下列修复需要你自行决定)[。：，]/,
+  /^(?:Nothing was checked|Not all files could be read|Nothing to fix safely|The fixes below need your decision)[.:,]/,
+  /^(?:未检查任何内容|部分文件无法读取|没有可安全修复的问题|下列修复需要你自行决定)[。：，]/,
 ];
 
 function isReport(text: string): boolean {

@@ -36,6 +36,8 @@ export interface PrintOptions {
   readonly countsNotes?: boolean;
   /** True if `--fix` could not write a file. Its error then says why fixes are left. */
   readonly hasUnwrittenFixes?: boolean | undefined;
+  /** True if a file could not be read, so that the lack of findings proves nothing. */
+  readonly isIncomplete?: boolean;
 }
 
 /**
@@ -195,7 +197,10 @@ export function findingLines(
 }
 
 /** Returns the closing lines, which count the findings of each severity and the files. */
-export function summaryLines(result: CheckResult, { style, language, countsNotes }: PrintOptions): string[] {
+export function summaryLines(
+  result: CheckResult,
+  { style, language, countsNotes, isIncomplete }: PrintOptions,
+): string[] {
   const { notUnderstood = [] } = result;
   if (result.files.every(({ kind, findings }) => kind === 'none' && findings.length === 0))
     return [
@@ -208,6 +213,7 @@ export function summaryLines(result: CheckResult, { style, language, countsNotes
     const count = findingCountOf(result.summary, severity);
     return count === 0 ? [] : [style.severity[severity](formatSeverityCount(count, severity, language))];
   });
+  if (isIncomplete && counts.length === 0) return [translate(outputMessages.incomplete, language)];
   const comma = punctuation(language).clause;
   const checkedFilesText = render(
     message(outputMessages.files, { files: formatFileCount(checkedFileCount(result), language) }),

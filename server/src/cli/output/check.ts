@@ -38,7 +38,7 @@ export function formatCheckResult(
     case 'github':
       return checkGithub(result);
     case 'markdown':
-      return checkMarkdown(result, print.language);
+      return checkMarkdown(result, print);
     case 'text':
       return checkText(result, texts, print);
   }
@@ -96,12 +96,15 @@ function escapeGithubProperty(text: string): string {
 }
 
 /** Returns a summary and one table per file, for a comment on a pull request. */
-function checkMarkdown(result: CheckResult, language: Language): string {
+function checkMarkdown(result: CheckResult, { language, isIncomplete }: PrintOptions): string {
   const counts = severities
     .map((severity) => [severity, findingCountOf(result.summary, severity)] as const)
     .filter(([, count]) => count > 0)
     .map(([severity, count]) => formatSeverityCount(count, severity, language));
-  const findingsText = counts.length === 0 ? translate(outputMessages.clean, language) : counts.join(' · ');
+  const findingsText =
+    counts.length === 0
+      ? translate(isIncomplete ? outputMessages.incomplete : outputMessages.clean, language)
+      : counts.join(' · ');
   const notes = notUnderstoodLines(result, language);
   const fileCount = checkedFileCount(result);
   const summary =

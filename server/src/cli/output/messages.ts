@@ -18,6 +18,7 @@ export const outputMessages = {
   ),
   silenced: tr('{count} silenced'),
   clean: tr('No findings'),
+  incomplete: tr('Not all files could be read. The others have no findings.'),
   nothingChecked: tr('Nothing was checked.'),
   noCluster: tr('Nothing was checked: no file is a TiUP topology or a manifest of TiDB Operator.'),
   fragment: tr('{path} is only a part of a cluster, so replicas, isolation and capacity were not checked.'),

@@ -17,7 +17,7 @@ import {
   variableParagraphs,
 } from '#core/editor';
 import { type Cluster, type FileSection, type Instance, isIn } from '#core/input';
-import { unanswerable } from '#core/workspace';
+import { openIn } from '#core/workspace';
 import type { ClustersParams, SimulatedDown } from '../../protocol/clusters';
 import { commands } from '../../protocol/requests';
 import { commandUri } from '../command-links';
@@ -223,7 +223,7 @@ function settingPassages(session: Session, document: OpenDocument, position: Pos
   const { analysis } = session.documents.read(document);
   const offset = document.offsetAt(position);
   const context = hoverContextAt(analysis, document.path, offset, languageOf(session, document.uri));
-  if (context?.cluster === undefined || unanswerable(context.cluster, analysis) !== undefined) return [];
+  if (context?.cluster === undefined || !openIn(analysis, context.cluster).ok) return [];
   return memoryHover(context, document.path, offset);
 }
 

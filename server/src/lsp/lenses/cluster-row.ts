@@ -3,7 +3,7 @@
 import { translate } from '#core/base';
 import { type Cluster, isIn } from '#core/input';
 import { describeCluster } from '#core/model';
-import { unanswerable } from '#core/workspace';
+import { openIn } from '#core/workspace';
 import { commands } from '../../protocol/requests';
 import { toRange } from '../convert';
 import type { DocumentAnalysis, OpenDocument } from '../documents/document';
@@ -37,7 +37,7 @@ export function clusterRows(session: Session, document: OpenDocument, reading: D
   const sizeTitles = [messages.sizeCluster, messages.size].map((template) => translate(template, language));
   return verdictLines(reading, path).map(({ cluster, index, line }): LensRow => {
     const plan = analysis.plans.get(cluster);
-    const canBeModelled = unanswerable(cluster, analysis) === undefined;
+    const canBeModelled = openIn(analysis, cluster).ok;
     const workload = canBeModelled ? describeCluster(cluster, plan).demand.subject.workload : undefined;
     const verdictSlots: readonly VerdictSlot[] =
       workload?.knowsData || workload?.knowsQueries ? ['worst', 'other'] : ['alone'];

@@ -4,7 +4,7 @@ import type { CodeAction, CodeActionParams } from 'vscode-languageserver';
 import { absolute, formatIn, type Language, type Place, tr, translate } from '#core/base';
 import { mayCostQuorum } from '#core/editor';
 import { type Cluster, clusterId, isIn } from '#core/input';
-import { unanswerable } from '#core/workspace';
+import { isAnswerable } from '#core/workspace';
 import type { FailurePart } from '../../protocol/failure-menu';
 import { commands } from '../../protocol/requests';
 import { maintenanceArguments } from '../command-links';
@@ -69,7 +69,7 @@ export function machineActions(
   return clusters.flatMap((cluster) => {
     // All Pods of a component share their lines, and the first stands for them.
     const instance = cluster.instances.find(({ place }) => isHere(place));
-    if (instance === undefined || cluster.fragment || unanswerable(cluster, analysis)) return [];
+    if (instance === undefined || !isAnswerable(cluster, analysis)) return [];
     const failures = partsAround(cluster, instance.id, language).map(({ path, label }) => {
       const title = formatIn(language)(simulateLoss, { part: label });
       const args = failureArguments(document.uri, path, clusterId(cluster));

@@ -5,7 +5,7 @@ import { type Finding, formatIn, type Place, render, tr } from '#core/base';
 import type { Analysis } from '#core/check';
 import { editsAt, type LineChoice, placeQuestion } from '#core/generate';
 import { type Cluster, clusterId, isIn } from '#core/input';
-import { unanswerable } from '#core/workspace';
+import { openIn } from '#core/workspace';
 import { askEditCommand, type EditQuestion } from '../../protocol/report-action';
 import { withEditsInWords } from '../../report/compare/edit-words';
 import { coversLine, isInvoked, toRange } from '../convert';
@@ -101,7 +101,7 @@ function isEditable(cluster: Cluster, analysis: Analysis): boolean {
     !cluster.fragment &&
     cluster.kind !== 'tiup-scale-out' &&
     cluster.kind !== 'tiup-meta' &&
-    !unanswerable(cluster, analysis)
+    openIn(analysis, cluster).ok
   );
 }
 

@@ -2,7 +2,7 @@
 
 import { planDraft } from '#core/generate';
 import { type Cluster, isDescribedIn, withPlanKey } from '#core/input';
-import { planPath, unanswerable } from '#core/workspace';
+import { isAnswerable, planPath } from '#core/workspace';
 import type { NewPlanAnswer, NewPlanParams } from '../../protocol/requests';
 import type { DocumentAnalysis, OpenDocument } from '../documents/document';
 import { resolveUri } from '../documents/neighbours';
@@ -61,7 +61,7 @@ export function uriBeside({ documents, relatedFiles }: Session, path: string): s
 
 /** Returns the first cluster that can have a plan: one that is whole and can be modelled, unlike an unfilled template. */
 function firstPlannableCluster({ analysis, clusters }: DocumentAnalysis): Cluster | undefined {
-  return clusters.find((cluster) => !cluster.fragment && unanswerable(cluster, analysis) === undefined);
+  return clusters.find((cluster) => isAnswerable(cluster, analysis));
 }
 
 /** Returns the URI of a topology's plan, or undefined for an untitled document. */

@@ -1,7 +1,7 @@
 import { sanitizeLine } from '#core/base';
 import { hasOnlyComments } from '#core/editor';
 import { type ScenarioDraft, scenarioDrafts } from '#core/generate';
-import { isScenarioName, maxRelatedFiles, unanswerable } from '#core/workspace';
+import { isScenarioName, maxRelatedFiles, openIn } from '#core/workspace';
 import type { NewScenarioAnswer, ScenariosParams } from '../../protocol/requests';
 import type { OpenDocument } from '../documents/document';
 import { resolveUri } from '../documents/neighbours';
@@ -32,8 +32,7 @@ async function draftsOf(session: Session, document: OpenDocument): Promise<Draft
   const { clusters, analysis, kind } = session.documents.read(document);
   // A scenario runs on the first whole cluster of the file that it names.
   const cluster = clusters.find(({ fragment }) => !fragment);
-  if (cluster === undefined || kind === 'tiup-scale-out' || unanswerable(cluster, analysis) !== undefined)
-    return [];
+  if (cluster === undefined || kind === 'tiup-scale-out' || !openIn(analysis, cluster).ok) return [];
   const file = document.path.slice(document.path.lastIndexOf('/') + 1);
   return scenarioDrafts(cluster, file, languageOf(session, document.uri), analysis.plans.get(cluster)).map(
     (draft) => ({

@@ -4,7 +4,7 @@ import { maxHorizonMonths, type WantedFor } from '#core/commands';
 import { whatIfKeys } from '#core/generate';
 import { type Cluster, clusterId } from '#core/input';
 import { remedyKinds } from '#core/model';
-import { filesAbout, planPath, unanswerable } from '#core/workspace';
+import { filesAbout, openIn, planPath } from '#core/workspace';
 import {
   designStages,
   hopsStage,
@@ -142,8 +142,8 @@ export function validateWhatIf(
       problem: format(messages.broken, { file: brokenFile.path.slice(brokenFile.path.lastIndexOf('/') + 1) }),
     };
   if (cluster === undefined || cluster.fragment) return { problem: format(messages.gone) };
-  const refusal = unanswerable(cluster, analysis);
-  if (refusal !== undefined) return { problem: render(refusal, language) };
+  const answerable = openIn(analysis, cluster);
+  if (!answerable.ok) return { problem: render(answerable.problem, language) };
   const edits = String(editLines)
     .split('\n')
     .filter((line) => line.trim() !== '');

@@ -4,7 +4,7 @@ import { unusableVerdict } from '#core/commands';
 import type { Cluster } from '#core/input';
 import { type OutcomeStatus, statusMarks } from '#core/model';
 import { inlineMarkdown } from '#core/present';
-import { blockingUnreadFile, templateRefusal, unanswerable, unreadHeadlines } from '#core/workspace';
+import { blockingUnreadFile, openIn, templateRefusal, unreadHeadlines } from '#core/workspace';
 import type { ReportTab } from '../../protocol/requests';
 import { messages } from '../messages';
 
@@ -26,8 +26,9 @@ export function refusalLensAnswer(
   analysis: Analysis,
   language: Language,
 ): (LensAnswer & { readonly sentence: string; readonly status: OutcomeStatus }) | undefined {
-  const problem = unanswerable(cluster, analysis);
-  if (problem === undefined) return undefined;
+  const opened = openIn(analysis, cluster);
+  if (opened.ok) return undefined;
+  const { problem } = opened;
   const sentence = render(problem, language);
   const unreadableFile = blockingUnreadFile(cluster, analysis);
   const { status } = unusableVerdict({ cluster, path: cluster.path }, analysis, language);

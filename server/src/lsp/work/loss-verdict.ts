@@ -9,7 +9,7 @@ import {
   type SimulateResult,
   statusMarks,
 } from '#core/model';
-import { unanswerable } from '#core/workspace';
+import { isAnswerable } from '#core/workspace';
 import type { LossVerdict } from '../../protocol/loss-verdict';
 import { failedParts, isLink } from '../../protocol/run-name';
 import { clustersOfDocument } from './document-clusters';
@@ -23,8 +23,7 @@ export function* lossVerdict(
   const { path, language } = params;
   const hasLinks = failedParts(params).some(isLink);
   for (const cluster of clustersOfDocument(analysis, path)) {
-    if (cluster.fragment || !matchesIdOrName(cluster, params.cluster) || unanswerable(cluster, analysis))
-      continue;
+    if (!matchesIdOrName(cluster, params.cluster) || !isAnswerable(cluster, analysis)) continue;
     const plan = analysis.plans.get(cluster);
     const described = describeCluster(cluster, plan);
     const script = hasLinks ? scriptOf(described, plan, params) : undefined;

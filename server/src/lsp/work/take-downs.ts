@@ -1,7 +1,7 @@
 import { judgingTakeDowns, type TakeDown } from '#core/answers';
 import type { Analysis } from '#core/check';
 import { describeCluster, resolveFailure } from '#core/model';
-import { unanswerable, unreadParts } from '#core/workspace';
+import { openIn, unreadParts } from '#core/workspace';
 import { isLink } from '../../protocol/run-name';
 import { answerCacheKey, keptClusters } from './cache-key';
 import { clustersOfDocument } from './document-clusters';
@@ -28,8 +28,7 @@ export function* takeDowns(
   const { path, language, fail } = params;
   const cluster = clustersOfDocument(analysis, path)[params.cluster];
   if (cluster === undefined || cluster.fragment || cluster.kind === 'tiup-scale-out') return new Map();
-  if (unanswerable(cluster, analysis) !== undefined || unreadParts(cluster, analysis).length > 0)
-    return new Map();
+  if (!openIn(analysis, cluster).ok || unreadParts(cluster, analysis).length > 0) return new Map();
   if (fail.some(isLink)) return new Map();
   const plan = analysis.plans.get(cluster);
   return yield* takeDownCache.getOrCompute(answerCacheKey(cluster, plan, { language, fail }), () => {

@@ -4,7 +4,7 @@ import { machineSurvival } from '#core/commands';
 import { clusterTree, type TreeOptions } from '#core/editor';
 import { type Cluster, isIn } from '#core/input';
 import { type AnswerOutcome, describeCluster, formatOutcome, type Headline, statusMarks } from '#core/model';
-import { unanswerable } from '#core/workspace';
+import { openIn } from '#core/workspace';
 import type { TreeRow } from '../../protocol/clusters';
 import type { ReportTab } from '../../protocol/requests';
 import { toRange } from '../convert';
@@ -31,7 +31,7 @@ export function* tree(analysis: Analysis, params: TreeJobParams): Generator<unkn
   const start = isIn(cluster.place, path)
     ? toRange(cluster.place, lineIndex).start
     : { line: 0, character: 0 };
-  const children = unanswerable(cluster, analysis)
+  const children = !openIn(analysis, cluster).ok
     ? []
     : clusterTree(cluster, plans.get(cluster), { ...params, lines });
   const overall = yield* verdict(analysis, params, 'simulation');

@@ -86,7 +86,7 @@ describe('a damaged file of a sample improves no mark and no exit code in silenc
         assertNoSilentGain(
           files,
           path,
-          (at) => ((at + index + other) % 3 === 0 ? gates : gates.slice(1)),
+          (at) => ((at + index + other) % 4 === 0 ? gates : gates.slice(1)),
           main,
         );
     });

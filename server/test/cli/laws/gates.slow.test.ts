@@ -90,7 +90,7 @@ describe('the load of --qps', () => {
       const files = cluster(
         'workload:\n  qps: 100\n  data: 100 GB\nhardware:\n  default: { cpu: 16, memory: 64 GiB }\n',
       );
-      assert.equal(withDesk(files, (desk) => ask(desk, `${question} --qps 5m`, '.')).code, 1);
+      assert.equal(withDesk(files, (desk) => ask(desk, `${question} --qps 5000k`, '.')).code, 1);
     });
 });
 

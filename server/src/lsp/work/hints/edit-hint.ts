@@ -3,7 +3,7 @@
 import type { Analysis } from '#core/check';
 import { type EditEffect, editEffect } from '#core/commands';
 import { clusterId } from '#core/input';
-import { type InputFile, type OpenedCluster, openWorkspace, unanswerable } from '#core/workspace';
+import { type InputFile, isAnswerable, type OpenedCluster, openWorkspace } from '#core/workspace';
 import { fileHasSyntaxError } from '../../documents/syntax-error';
 import { checkedCacheKey } from '../cache-key';
 import { clustersOfDocument } from '../document-clusters';
@@ -112,6 +112,6 @@ function clustersIn(
   const workspace = openWorkspace(files, { today: day });
   if (workspace.files.some((file) => file.path === path && fileHasSyntaxError(file))) return [];
   return clustersOfDocument(workspace, path)
-    .filter((cluster) => !cluster.fragment && unanswerable(cluster, workspace) === undefined)
+    .filter((cluster) => isAnswerable(cluster, workspace))
     .map((cluster) => ({ workspace, cluster, plan: workspace.plans.get(cluster) }));
 }

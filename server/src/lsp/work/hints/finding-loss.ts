@@ -2,7 +2,7 @@ import { absolute } from '#core/base';
 import type { Analysis } from '#core/check';
 import { type FindingCost, findingCostOf, findingLossOf } from '#core/editor';
 import { clusterId } from '#core/input';
-import { unanswerable } from '#core/workspace';
+import { openIn } from '#core/workspace';
 import { clustersOfDocument, hasVerdict } from '../document-clusters';
 import type { JobParams } from '../job-params';
 
@@ -44,5 +44,5 @@ function findingIn(analysis: Analysis, { path, code, offset }: FindingLossParams
     clusters.findLast(({ sections }) =>
       sections.some(({ key }) => key.block.path === path && absolute(key).from <= offset),
     ) ?? clusters[0];
-  return finding && cluster && !unanswerable(cluster, analysis) ? { finding, cluster } : undefined;
+  return finding && cluster && openIn(analysis, cluster).ok ? { finding, cluster } : undefined;
 }

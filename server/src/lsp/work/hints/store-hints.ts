@@ -3,7 +3,7 @@
 import { symptomsOf } from '#core/answers';
 import type { Analysis } from '#core/check';
 import { type SymptomHint, symptomHint } from '#core/present';
-import { unanswerable } from '#core/workspace';
+import { isAnswerable } from '#core/workspace';
 import { clustersKey } from '../cache-key';
 import { clustersOfDocument } from '../document-clusters';
 import type { JobParams } from '../job-params';
@@ -18,7 +18,7 @@ export function* storeHints(
   return yield* hintCache.getOrCompute(clustersKey(analysis, { path, language }), function* () {
     yield;
     return clustersOfDocument(analysis, path)
-      .filter((cluster) => !cluster.fragment && unanswerable(cluster, analysis) === undefined)
+      .filter((cluster) => isAnswerable(cluster, analysis))
       .flatMap((cluster) => symptomsOf(cluster, analysis.plans.get(cluster), language))
       .map((symptom) => symptomHint(symptom, language));
   });

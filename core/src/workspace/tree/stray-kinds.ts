@@ -2,15 +2,16 @@
 
 import { kindByName } from '../../input/formats/pd/kind';
 import { planTree } from '../../input/formats/plan/keys';
+import { mayBeOurs } from '../../input/formats/sniff';
 import { isKubectlName } from '../../input/import/kubectl/file-names';
 import type { InputFile } from '../files';
 import { nameOf } from '../paths';
-import { mayHaveUnknownObject } from './unknown-objects';
+import { harmlessKinds } from './harmless-names';
 
 /**
  * - `plan`: it reads like a plan file. Its name decides whose it is.
- * - `.json`, `.sql` and `.yaml`: it has rules, policies or a manifest, and would be read with that ending.
- * - `damaged`: it is empty, an error page or locked, and its name does not rule out that it is the cluster's.
+ * - `.json`, `.sql` and `.yaml`: it has rules, policies, a manifest or a topology, and would be read with that ending.
+ * - `damaged`: it is empty, broken, an error page or locked, and its name does not rule out that it is the cluster's.
  * - `objects`: it has a Kubernetes object of an unknown kind, which may select the cluster's Pods.
  */
 export type StrayKind = 'plan' | '.json' | '.sql' | '.yaml' | 'damaged' | 'objects';
@@ -18,10 +19,10 @@ export type StrayKind = 'plan' | '.json' | '.sql' | '.yaml' | 'damaged' | 'objec
 const misnamedContents = [
   ['.json', /^\s*[[{][\s\S]{0,4000}?"group_id"\s*:/],
   ['.sql', /^[ \t]*(?:create|alter)\s+placement\s+policy\b/im],
-  ['.yaml', /^apiVersion:\s*["']?(?:core\.)?pingcap\.com\//m],
+  ['.yaml', /^(?:apiVersion:\s*["']?(?:core\.)?pingcap\.com\/|tikv_servers:)/m],
 ] as const;
 
-/** Returns what a file would be if nothing used it. It only looks at the text, and parses nothing. */
+/** Returns what a file would be if nothing used it. */
 export function strayKindOf({
   path,
   text,
@@ -34,9 +35,18 @@ export function strayKindOf({
   // A shell creates the file of `regionwise … > answer.json` before the command runs, so most empty files are harmless.
   if (!/\S/.test(text)) return isRead && hasTellingName(name) ? 'damaged' : undefined;
   if (isRead && /^\s*<(?:!doctype|html|\?xml)/i.test(text.slice(0, 200))) return 'damaged';
+  if (/\.json$/i.test(name)) return mayBeOurs(name, text) && !isJson(text) ? 'damaged' : undefined;
   if (readsLikePlan(name, text)) return 'plan';
   if (!isRead) return misnamedContents.find(([, pattern]) => pattern.test(text))?.[0];
   return /\.ya?ml$/i.test(name) && mayHaveUnknownObject(text) ? 'objects' : undefined;
+}
+
+function isJson(text: string): boolean {
+  try {
+    return JSON.parse(text) !== undefined;
+  } catch {
+    return false;
+  }
 }
 
 function hasTellingName(name: string): boolean {
@@ -52,4 +62,14 @@ function readsLikePlan(name: string, text: string): boolean {
   if (/(?<![a-z])plan(?![a-z])/i.test(name)) return known.length > 0;
   const hasSection = known.some((key) => ['workload', 'observed', 'objectives', 'hardware'].includes(key));
   return hasSection && keys.every((key) => planTree.children.has(key));
+}
+
+/** Returns false if a text certainly has no object of an unknown kind that selects Pods. */
+function mayHaveUnknownObject(text: string): boolean {
+  return (
+    /(?:selector|targetRef):/i.test(text) &&
+    [...text.matchAll(/^(?:[ -] ){0,2}kind:\s*["']?(\w+)/gm)].some(
+      ([, kind = '']) => !harmlessKinds.has(kind),
+    )
+  );
 }
