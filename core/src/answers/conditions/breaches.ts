@@ -7,6 +7,7 @@ import { printShare } from '../../base/units/print';
 import { type LoadAfter, mayBeOverloaded } from '../../model/capacity/serving-load';
 import { isBeyond } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
+import type { Proviso } from '../../model/description/pods-apart';
 import type { BreachCause } from '../../model/results/breach-result';
 import { type Guess, guessMark } from '../../model/results/outcome';
 import { busyShare, type GuessedOverload, overloadMessage } from '../../model/results/overload';
@@ -14,10 +15,20 @@ import type { Service } from '../../model/results/service';
 import { stopsMoreThanIsLost } from '../../model/results/state';
 import type { Trouble } from '../../model/results/verdict';
 import { isWorse } from '../../model/results/verdict';
+import { type BusyLink, linkWords } from './busy-link';
 import { guessedHarm } from './guesses';
 
 /** The conditions that a loss can break. Among equally bad conditions, the first provides the headline. */
-export const lossConditions = ['quorums', 'pd', 'tidb', 'tiproxy', 'tiflash', 'load', 'repair'] as const;
+export const lossConditions = [
+  'quorums',
+  'pd',
+  'tidb',
+  'tiproxy',
+  'tiflash',
+  'load',
+  'links',
+  'repair',
+] as const;
 
 export type LossCondition = (typeof lossConditions)[number];
 
@@ -33,6 +44,7 @@ export interface AfterLoss {
    */
   readonly tiflash: 'serves' | 'if-apart' | 'fails' | 'unknown';
   readonly load: LoadAfter;
+  readonly link?: BusyLink | undefined;
   /** The reason why PD cannot rebuild copies that the rules would allow. Undefined if it can. */
   readonly repair: RepairObstacle | undefined;
   /**
@@ -52,8 +64,8 @@ export interface Quorums {
   readonly unwritable: number;
   /** The largest fraction that can be offline, if the unknown locations of the copies are the worst possible. */
   readonly maxOffline: number;
-  /** What must be true for the Regions to keep their quorum, as a clause that follows "if". */
-  readonly onlyIf?: Message | undefined;
+  /** What must be true for the Regions to keep their quorum, or for the component that it names to go on. */
+  readonly onlyIf?: Proviso | undefined;
   /** The names of the policies or rules whose data these figures describe. Empty for the cluster's default rules. */
   readonly under?: readonly string[];
   /** True if these Regions have no voter to spare, so that their outage rests on no guess of the zones. */
@@ -91,6 +103,7 @@ const messages = {
   unwritable: tr('{share} of the Regions refuse writes, because another store’s disk is full'),
   upTo: tr('up to {share} of the Regions can be unavailable, depending on where their replicas are'),
   onlyIf: tr('the Regions keep a quorum only if {condition}'),
+  goesOnIf: tr('{role} goes on only if {condition}'),
   underPolicies: tr('{why} (data under {names})'),
   pd: tr('PD has no majority'),
   tidb: tr('no TiDB is left'),
@@ -118,10 +131,12 @@ export function breachesOf(described: Description, after: AfterLoss): Breach[] {
 
 /** Works like `breachesOf`, without the condition `repair`. That one is slow to judge, and never fails. */
 export function breachesBeforeRepair(described: Description, after: AfterLoss): Breach[] {
+  const { link } = after;
   const breaches = {
     quorums: quorumBreach(after.quorums),
     ...serviceBreaches(after),
     load: loadBreach(described, after.load),
+    links: link && details(link.status, 'busy-link', linkWords(link).why, link.use),
     repair: undefined,
   } satisfies Record<LossCondition, BreachDetails | undefined>;
   return lossConditions.flatMap((what) => {
@@ -134,12 +149,25 @@ export function breachesBeforeRepair(described: Description, after: AfterLoss): 
 
 /** Returns true if the breach stops all or part of the service. An overload only slows the service down. */
 export function isOutage({ what, status }: Breach): boolean {
-  return status === 'failed' && what !== 'load';
+  return status === 'failed' && what !== 'load' && what !== 'links';
 }
 
 /** Returns true if the breach is unknown for lack of a location or of hardware, and not for a guessed load. */
-export function isOpen({ status, guess }: Breach): boolean {
-  return status === 'unknown' && guess === undefined;
+export function isOpen(breach: Breach): boolean {
+  return breach.status === 'unknown' && !isEstimated(breach);
+}
+
+/** Returns true if the breach would be gone at the low end of an estimated load. */
+export function isEstimated({ what, status, guess }: Breach): boolean {
+  return guess !== undefined || (what === 'links' && status !== 'failed');
+}
+
+/** Returns what must be true for a condition to hold after a loss, if the doubt about it has such a proviso. */
+export function provisoOf(
+  { what }: { readonly what: string },
+  { quorums: { onlyIf } }: AfterLoss,
+): Message | undefined {
+  return what === (onlyIf?.role ?? 'quorums') ? onlyIf : undefined;
 }
 
 /** Compares two breaches so that the worst sorts first. */
@@ -181,13 +209,13 @@ function quorumBreach({
   if (lost > 0) return shareBreach('failed', 'data-lost', messages.lost, lost);
   if (offline > 0) return shareBreach('failed', 'offline', messages.offline, offline);
   if (unwritable > 0) return shareBreach('failed', 'unwritable', messages.unwritable, unwritable);
-  if (onlyIf !== undefined)
+  if (onlyIf !== undefined && onlyIf.role === undefined)
     return details('unknown', 'offline', message(messages.onlyIf, { condition: onlyIf }));
   return maxOffline > 0 ? shareBreach('unknown', 'offline', messages.upTo, maxOffline) : undefined;
 }
 
 /** Returns the breaches for PD, TiDB, TiProxy and TiFlash. */
-function serviceBreaches({ service, tiflash }: AfterLoss) {
+function serviceBreaches({ service, tiflash, quorums: { onlyIf } }: AfterLoss) {
   // `tidb` is the fraction of the servers that certainly survive, and `tidbUnknown` the fraction whose location is
   // unknown. The same goes for TiProxy.
   const { pd, tidb, tidbUnknown = 0, tiproxy = 1, tiproxyUnknown = 0, needsTiproxy } = service;
@@ -200,6 +228,12 @@ function serviceBreaches({ service, tiflash }: AfterLoss) {
     status: Breach['status'],
   ) => {
     if (isGone) return details(status, cause, message(why));
+    if (onlyIf?.role === role)
+      return details(
+        'unknown',
+        cause,
+        message(messages.goesOnIf, { role: roleName(role), condition: onlyIf }),
+      );
     return mayBeGone ? details('unknown', cause, unknownLocationMessage([role])) : undefined;
   };
   return {

@@ -29,6 +29,7 @@ import {
   lossConditions,
   worstBreachFirst,
 } from './breaches';
+import { judgesLinks } from './busy-link';
 import { fullDisksTrouble } from './full-disks';
 import { guessNoteOf } from './guesses';
 import { likelyHeadlines, likelyOutcomeOf, probablyHolds } from './likely';
@@ -57,6 +58,7 @@ const shortWarnings: Partial<Record<BreachCause, Template>> = {
   'no-tiflash': tr('Survives, but TiFlash fails'),
   busy: tr('Survives with little reserve'),
   'guessed-load': tr('Survives; measure the load'),
+  'busy-link': tr('Survives, but a link is busy'),
   'repair-off': tr('Survives, but repair is off'),
   'no-room': tr('Survives, no room to repair'),
   'unknown-room': tr('Survives, repair may not fit'),
@@ -74,6 +76,15 @@ export interface WordedLoss {
   readonly weight?: number;
   /** The name of the level, if the loss represents the loss of any one domain of that level. */
   readonly level?: string;
+}
+
+/** Returns the conditions that a loss can break in this cluster. */
+export function lossConditionsOf({ nodes, demand }: Description): LossCondition[] {
+  return lossConditions.filter((what) =>
+    what === 'tiflash' || what === 'tiproxy'
+      ? nodes.some(({ role }) => role === what)
+      : what !== 'links' || judgesLinks(demand),
+  );
 }
 
 /**
@@ -97,12 +108,10 @@ export function lossChecks(described: Description, losses: readonly WordedLoss[]
     described,
     losses.map(({ after }) => after),
   );
-  const appliesToCluster = (what: LossCondition) =>
-    (what !== 'tiflash' && what !== 'tiproxy') || described.nodes.some(({ role }) => role === what);
   // The stores' labels tell which machines fail together, so they can turn every condition round.
   const labelAssumptions =
     described.standings.storeLabels === 'unknown' ? [{ sources: [factSources.storeLabels] }] : [];
-  return lossConditions.filter(appliesToCluster).map((what) => {
+  return lossConditionsOf(described).map((what) => {
     const conditionBreaches = rankedBreaches.filter(({ breach }) => breach.what === what);
     const unknownBreach = conditionBreaches.find(({ breach }) => isOpen(breach))?.breach;
     // For an unknown breach, name the plan key that would decide it.
@@ -160,7 +169,7 @@ export function lossChecks(described: Description, losses: readonly WordedLoss[]
 }
 
 /**
- * Returns the headlines of a breach. For a warning, and for a doubt about TiFlash or the room, they still say "Survives …",
+ * Returns the headlines of a breach. For a warning, and for a doubt about TiFlash, a link or the room, they still say "Survives …",
  * followed by "but …" or "if …". `sparesSome` says that other losses of the same level have no such breach.
  */
 function headlinesOf(
@@ -176,7 +185,7 @@ function headlinesOf(
     ...survives.map((headline) => message(withHeadline, { headline, why: whyOfLevel })),
     message(withoutHeadline, { why }),
   ];
-  if (status === 'warning' || cause === 'unknown-room')
+  if (status === 'warning' || cause === 'unknown-room' || (status === 'unknown' && cause === 'busy-link'))
     return qualifiedHeadlines(messages.but, {
       ...messages.butAlone,
       short: shortWarnings[cause] ?? messages.butAlone,
@@ -200,6 +209,7 @@ export function lossAssumptions(
     case 'tidb':
       return tidbAssumptions(described);
     case 'tiproxy':
+    case 'links':
       return [];
     case 'tiflash':
       return tiflashAssumptions(

@@ -3,7 +3,7 @@
 import { type Message, message, tr } from '../../base/messages/message';
 import { isZoneLevel } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
-import { nodeProviso } from '../../model/description/pods-apart';
+import { nodeProviso, type Proviso } from '../../model/description/pods-apart';
 import { levelWord } from '../../model/results/names';
 
 const messages = {
@@ -24,17 +24,16 @@ export function placementProviso(
   described: Description,
   storeCount: number,
   level: string,
-): Message | undefined {
+): Proviso | undefined {
   const { standings } = described;
   const suspect = suspectProviso(described, [level]);
   if (suspect !== undefined) return suspect;
   if (restsOnUnnamedZones(described, storeCount, level)) return message(threeZones);
   const ofNodes = nodeProviso(described, level);
-  if (ofNodes !== undefined) return ofNodes;
-  if (storeCount < 2) return undefined;
+  if (storeCount < 2 || (ofNodes && ofNodes.role === undefined)) return ofNodes;
   if (standings.storeLabels === 'unknown') return message(messages.storeLabels);
   if (standings.policies === 'unknown') return message(messages.policies);
-  return standings.locationLabels === 'unknown' ? message(messages.locationLabels, { level }) : undefined;
+  return standings.locationLabels === 'unknown' ? message(messages.locationLabels, { level }) : ofNodes;
 }
 
 /** Returns the condition that a suspect label of one of these levels is right, or undefined if there is none. */

@@ -14,7 +14,7 @@ import type { ConditionName } from '../../model/results/outcome';
 import type { CompanionLoss } from '../../model/results/results';
 import { isWorse } from '../../model/results/verdict';
 import type { IntervalEnd } from '../../model/sizing/intervals';
-import { type AfterLoss, type Breach, breachesBeforeRepair, isOutage } from './breaches';
+import { type AfterLoss, type Breach, breachesBeforeRepair, isEstimated, isOutage } from './breaches';
 import { writeRefusalOf } from './full-disks';
 
 /** The state of a cluster while some nodes are stopped on purpose. */
@@ -86,8 +86,9 @@ export function worstStatusFirst(a: Pick<StopBreach, 'status'>, b: Pick<StopBrea
 }
 
 /** A guess and TiFlash only warn. Nobody should stop the last TiProxy on purpose, even if applications can do without it. */
-function plannedStatusOf({ what, status, guess }: Breach): Breach['status'] {
-  if (guess !== undefined || what === 'tiflash') return 'warning';
+function plannedStatusOf(breach: Breach): Breach['status'] {
+  const { what, status } = breach;
+  if (isEstimated(breach) || what === 'tiflash') return 'warning';
   return what === 'tiproxy' && status === 'warning' ? 'failed' : status;
 }
 

@@ -16,9 +16,11 @@ import { isForTiflash } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 import type { FailureDomain, FailureLevel, Members } from '../../model/description/failures/levels';
 import type { NodesByRole } from '../../model/description/failures/nodes-by-role';
+import type { Node } from '../../model/description/nodes';
 import { refusingStores } from '../../model/disks/fills';
 import { usedServers } from '../../model/network/application';
 import type { EmptyStores } from '../../simulator/pd/layout/sampled';
+import { mayBusyLink } from '../conditions/busy-link';
 import type { PlacementNode, PlacementTree, StoreLocations } from './copies/placement-tree';
 
 /**
@@ -165,6 +167,7 @@ export type MemberSignatures = { readonly [Kind in keyof Members]: readonly stri
  * - their hardware differs;
  * - one of them is already down, and so cannot fail again;
  * - the application uses only one of them;
+ * - they are at different sites, and a loss can make a link busy;
  * - they match different placement rules, and so hold different data.
  */
 export function memberSignatures(
@@ -190,14 +193,17 @@ export function memberSignatures(
   // A full store gets a different signature, because losing it also removes the problem of the full disk.
   const fullStoreIds = new Set(refusingStores(described).map(({ id }) => id));
   const usedTidb = new Set(usedServers(described.network, described.nodes).map(({ id }) => id));
+  const sitesOf = (node: Node) =>
+    mayBusyLink(described) ? described.network.sites.of(node).map(({ name }) => name) : [];
   const signaturesOf = (kind: keyof Members) => {
     const [failed, perhapsFailed] = [
       new Set(alreadyFailed[kind]),
       new Set(alreadyFailed.possibleMembers[kind]),
     ];
     return numbered(
-      byRole[kind].map(({ id, tiflashMode }, index) =>
-        [
+      byRole[kind].map((node, index) => {
+        const { id, tiflashMode } = node;
+        return [
           failed.has(index),
           perhapsFailed.has(index),
           hardware.get(id),
@@ -206,8 +212,9 @@ export function memberSignatures(
           matchingRulesById.get(id),
           fullStoreIds.has(id),
           usedTidb.has(id),
-        ].join(),
-      ),
+          sitesOf(node),
+        ].join();
+      }),
     );
   };
   return {

@@ -9,6 +9,7 @@ import { printShare } from '../../base/units/print';
 import type { Node } from '../../model/description/nodes';
 import type { ConditionName } from '../../model/results/outcome';
 import { busyShare } from '../../model/results/overload';
+import { linkWords } from '../conditions/busy-link';
 import type { StopBreach } from '../conditions/stop-breaches';
 import { storesOf } from './machines';
 import type { JudgedStop, StopJudge } from './stops';
@@ -33,6 +34,7 @@ const harms = {
 /** What follows from a warning, by its condition. */
 const consequences: Partial<Record<ConditionName, Template>> = {
   load: tr('Above {limit}, requests begin to queue.'),
+  links: tr('Above {limit}, requests begin to queue.'),
   synchrony: tr(
     'Some writes wait about a minute, until PD has switched. The DR site then lacks the latest writes until the stores are back.',
   ),
@@ -131,6 +133,7 @@ export function cureOf(
 ): Message {
   if (what === 'writes' || cause === 'unwritable') return message(cures.space);
   if (what === 'disks') return message(cures.shorter);
+  if (what === 'links' && after.loss.link) return linkWords(after.loss.link).cure;
   if (what === 'pd' || what === 'tidb' || what === 'tiproxy') {
     const down = downIn(judge, what);
     if (down.length > 0) return message(cures.bringBack, { names: namesOf(down) });

@@ -6,9 +6,8 @@ import type { MachineKind } from '../../model/results/maintenance-result';
 import { partLevel, partName } from '../../model/results/names';
 import type { ConditionName } from '../../model/results/outcome';
 import { type Check, type UnrenderedOutcome, verdictOf } from '../../model/results/verdict';
-import { lossConditions } from '../conditions/breaches';
 import { guessNoteOf } from '../conditions/guesses';
-import { lossAssumptions } from '../conditions/loss-checks';
+import { lossAssumptions, lossConditionsOf } from '../conditions/loss-checks';
 import { type StopBreach, worstStatusFirst } from '../conditions/stop-breaches';
 import type { MaintenanceFacts } from './findings';
 import type { JudgedStop } from './stops';
@@ -67,15 +66,15 @@ export function decidingStops({ together, waves, blocked }: MaintenanceFacts): r
 
 /** Returns the worst breach of each condition, the worst first. */
 export function troublesOf(stops: readonly JudgedStop[]): StopTrouble[] {
-  const loadOf = ({ stop }: StopTrouble) => stop.after.loss.load.busy[0]?.at ?? 0;
+  const loadOf = ({ stop: { after }, breach: { what } }: StopTrouble) =>
+    (what === 'load' ? after.loss.load.busy[0]?.at : what === 'links' ? after.loss.link?.use : 0) ?? 0;
   const all = stops
     .flatMap((stop) => stop.breaches.map((breach) => ({ stop, breach })))
     .sort((a, b) => worstStatusFirst(a.breach, b.breach));
   const worst = new Map<ConditionName, StopTrouble>();
   for (const one of all) {
     const known = worst.get(one.breach.what);
-    const isBusier =
-      one.breach.what === 'load' && known?.breach.status === one.breach.status && loadOf(one) > loadOf(known);
+    const isBusier = known?.breach.status === one.breach.status && loadOf(one) > loadOf(known);
     if (known === undefined || isBusier) worst.set(one.breach.what, one);
   }
   return [...worst.values()];
@@ -97,11 +96,7 @@ export function stopChecks(
 ): Check[] {
   const troubles = troublesOf(stops);
   const losses = stops.map(({ after }) => ({ after: after.loss }));
-  const holding = lossConditions.filter(
-    (what) =>
-      what !== 'repair' &&
-      (!['tiflash', 'tiproxy'].includes(what) || described.nodes.some(({ role }) => role === what)),
-  );
+  const holding = lossConditionsOf(described).filter((what) => what !== 'repair');
   const restsOf = (name: ConditionName) =>
     holding
       .flatMap((what) => (what === name ? lossAssumptions(described, what, losses) : []))

@@ -11,6 +11,8 @@ import { printShare } from '../../base/units/print';
 import type { Node } from '../../model/description/nodes';
 import type { Remark } from '../../model/results/statements/remark';
 import { planPath } from '../../workspace/plans';
+import { provisoOf } from '../conditions/breaches';
+import { busiestLinkWords } from '../conditions/busy-link';
 import { unknownLocation } from '../survive/unknown-location';
 import { domainOfStop, levelOfWaves, type MaintenanceFacts } from './findings';
 import { consequenceOf, cureOf, harmOf } from './harm';
@@ -68,6 +70,8 @@ export function maintenanceRemarks(findings: MaintenanceFacts, precautions: Prec
     rows({ id, topic: `step:${id}`, part: 'todo', rank: 'vital' }, text);
   // Nobody is told to begin while the answer is open.
   const isOpen = worst ? worst.breach.status === 'unknown' : doubt !== undefined;
+  // Waves that spare a link need no more bandwidth, even if all parts together overload it.
+  const stops = findings.blocked.length > 0 ? [...decidingStops(findings), ...waves] : waves;
   const needsRegions =
     kind !== 'pod' &&
     !judge.models[0].copysets &&
@@ -84,6 +88,7 @@ export function maintenanceRemarks(findings: MaintenanceFacts, precautions: Prec
         unlocatedNodes(findings).length > 0 &&
         message(messages.locate, { file: planPath(judge.described.path) }),
     ),
+    ...todo('widen-link', busiestLinkWords(stops.map(({ after }) => after.loss))?.cure ?? false),
     ...todo('ask-pd', needsRegions && message(messages.askPd)),
     ...todo(
       'lower-load',
@@ -121,7 +126,7 @@ function reasonRemarks(findings: MaintenanceFacts, worst: StopTrouble | undefine
     rows({ id: 'reason', topic, part: 'reason', rank: 'vital' }, text);
   if (worst === undefined && doubt) return reason(doubt.what, message(messages.doubt, { why: doubt.why }));
   if (worst?.breach.status === 'unknown') {
-    const condition = worst.breach.what === 'quorums' ? worst.stop.after.loss.quorums.onlyIf : undefined;
+    const condition = worst.breach.what === 'quorums' && provisoOf(worst.breach, worst.stop.after.loss);
     const doubted = condition
       ? message(messages.onlyIf, { condition })
       : message(messages.doubt, { why: doubtClause(findings, worst) });
@@ -223,9 +228,10 @@ function cpuRemarks({ together, waves }: MaintenanceFacts, worst: StopTrouble | 
 function blockedRemarks({ judge, named, blocked, kind, machines, already, waves }: MaintenanceFacts): Row[] {
   const explained = blocked.flatMap((stop) => {
     const [breach] = stop.breaches;
-    return breach ? { stop, breach, cure: cureOf(judge, stop, breach) } : [];
+    // A link has one cure for all stops, which is a step of its own.
+    return breach ? { stop, breach, cure: breach.what !== 'links' && cureOf(judge, stop, breach) } : [];
   });
-  const groups = [...groupBy(explained, ({ cure }) => wordingKey(cure)).values()];
+  const groups = [...groupBy(explained, ({ cure }) => (cure ? wordingKey(cure) : '')).values()];
   const isInHeadline =
     already !== undefined || (blocked.length === 1 && (named.length === 0 || machines.length === 1));
   return groups.flatMap((group, index) => {
@@ -238,7 +244,7 @@ function blockedRemarks({ judge, named, blocked, kind, machines, already, waves 
     return [
       ...rows(
         { id: 'cure', topic: `step:cure-${index}`, part: 'todo', rank: 'vital' },
-        waves.length > 0 && index === groups.length - 1
+        cure && waves.length > 0 && index === groups.length - 1
           ? paragraph([cure, message(messages.wavesNeedNoCure)])
           : cure,
       ),

@@ -5,7 +5,7 @@
 
 import { type Role, roleName } from '../../base/facts/roles';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
-import { listOf } from '../../base/messages/punctuation';
+import { listOf, paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { monthMs, printDuration, printShare } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
@@ -17,9 +17,11 @@ import { isProvedOverload } from '../../model/results/overload';
 import type { SimulateResult, SimulateVerdict } from '../../model/results/results';
 import { stoppedPart, stopsService } from '../../model/results/service';
 import { hasOnlySlowDisks, usualDowntimeMs } from '../../model/results/simulation/downtime';
-import { type Check, trouble, verdictOf } from '../../model/results/verdict';
+import type { Remark } from '../../model/results/statements/remark';
+import { type Check, trouble, verdictOf, withRemarks } from '../../model/results/verdict';
 import { roomAssumptions } from '../conditions/assumptions';
-import type { AfterLoss, Breach } from '../conditions/breaches';
+import { type AfterLoss, type Breach, provisoOf } from '../conditions/breaches';
+import { busiestLinkWords } from '../conditions/busy-link';
 import { guessedTrouble } from '../conditions/guesses';
 import { limitChecks } from '../conditions/limits';
 import { lossChecks } from '../conditions/loss-checks';
@@ -44,6 +46,8 @@ const messages = {
     short: tr('The rest cannot carry the load'),
   },
   unwritable: tr('Writes fail, because a remaining store’s disk is full'),
+  link: { ...tr('The links that are left cannot carry the traffic'), short: tr('A link is overloaded') },
+  afterLoss: tr('After the loss, {why}.'),
   overloadedAllUp: tr('The nodes cannot carry the load'),
   unfinished: { ...tr('An operation does not end'), short: tr('An operation does not end') },
   refused: tr('{name} is refused'),
@@ -138,9 +142,10 @@ export function simulateOutcome(
   const { expect } = result;
   const described = script.start;
   const okHeadlines = [...survivalHeadlines(ending), downtimeHeadline(result)];
+  const states = statesOf(ending, result);
   const lossConditions = lossChecks(
     described,
-    statesOf(ending, result).map((after) => ({
+    states.map((after) => ({
       after,
       survives: okHeadlines,
       breaks: (breach) => breachHeadlines(breach, after, ending, result, okHeadlines),
@@ -152,7 +157,10 @@ export function simulateOutcome(
   const checks: Check[] = [
     ...lossConditions.filter(({ what }) => serviceConditions.includes(what)),
     requestCheck(ending, result, lossConditions),
-    ...lossConditions.filter(({ what }) => !serviceConditions.includes(what)),
+    // A detour and planned writes have their own conditions on the links, which one that holds must not hide.
+    ...lossConditions.filter(({ what, trouble }) =>
+      what === 'links' ? trouble : !serviceConditions.includes(what),
+    ),
     ...detourChecks(result.cut),
     ...(writes === undefined ? [] : [writeCheck(ending, result, writes, writesGuess)]),
     ...(script.writing?.isPlanned ? limitChecks(described, Math.floor(ending.horizonMs / monthMs)) : []),
@@ -176,7 +184,10 @@ export function simulateOutcome(
     })),
   ];
   const isOnlyAboutWrites = writes?.status === 'ok' && ending.failures.length === 0;
-  return verdictOf(checks, isOnlyAboutWrites ? writes.headlines : okHeadlines);
+  return withRemarks(
+    verdictOf(checks, isOnlyAboutWrites ? writes.headlines : okHeadlines),
+    linkRemarks(states),
+  );
 }
 
 /**
@@ -214,6 +225,13 @@ function judgedLoss(described: Description, domains: readonly FailedDomain[]) {
 function lostWritesTrouble(lossConditions: readonly Check[]): Check['trouble'] {
   const quorums = lossConditions.find(({ what }) => what === 'quorums')?.trouble;
   return quorums?.status === 'unknown' ? quorums : trouble('failed', message(messages.lostWrites));
+}
+
+/** Names the busiest link after the losses, with its figure and its cure. */
+function linkRemarks(states: readonly AfterLoss[]): Unrendered<Remark>[] {
+  const words = busiestLinkWords(states);
+  const text = words && paragraph([message(messages.afterLoss, { why: words.why }), words.cure]);
+  return text ? [{ id: 'busy-link', topic: 'links:bandwidth', part: 'also', rank: 'vital', text }] : [];
 }
 
 /** Returns a function that raises the weight of the condition with this name, so that it wins a tie for the headline. */
@@ -277,8 +295,7 @@ function breachHeadlines(
   // If an unsafe recovery has finished, report that instead of "Cannot tell: locations are unknown".
   const unsafeRecoveryHeadline =
     status === 'unknown' && cause !== 'unknown-cores' && recoveryHeadline(ending);
-  if (unsafeRecoveryHeadline && (what !== 'quorums' || after.quorums.onlyIf === undefined))
-    return [unsafeRecoveryHeadline];
+  if (unsafeRecoveryHeadline && provisoOf(breach, after) === undefined) return [unsafeRecoveryHeadline];
   if (status === 'failed' && cause !== 'unwritable' && outage?.what === what)
     return [outageHeadline(outage, client.longestMs)];
   const isAllUp = stage.periods.every(({ serving }) => serving.length >= script.start.nodes.length);
@@ -289,18 +306,19 @@ function breachHeadlines(
 
 /** Returns the headlines for a permanent breach. */
 function lossHeadlines(
-  { what, status, cause, amount }: Breach,
-  { quorums }: AfterLoss,
+  breach: Breach,
+  after: AfterLoss,
   okHeadlines: readonly Message[],
   rolesOfUnknownLocation: readonly Role[],
 ): readonly Message[] {
+  const { what, status, cause, amount } = breach;
+  const { quorums } = after;
   if (cause === 'unknown-cores') return [message(messages.cores)];
-  // `onlyIf` is what must be true of the unknown labels for the Regions to keep their quorum.
-  if (status === 'unknown' && what === 'quorums' && quorums.onlyIf !== undefined) {
+  if (what === 'links') return [message(messages.link)];
+  const condition = provisoOf(breach, after);
+  if (status === 'unknown' && condition !== undefined) {
     const headlines = [...(quorums.maxOffline > 0 ? [] : okHeadlines), message(messages.quorums)];
-    return headlines.map((headline) =>
-      message(messages.onlyIf, { headline, condition: quorums.onlyIf ?? '' }),
-    );
+    return headlines.map((headline) => message(messages.onlyIf, { headline, condition }));
   }
   // The stores' locations are known here, but PD has several ways to place the voters on them.
   if (status === 'unknown' && what === 'quorums' && rolesOfUnknownLocation.length === 0)

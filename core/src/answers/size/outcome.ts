@@ -271,10 +271,19 @@ export function sizeChecks(
       needs.flatMap(({ component, short }) => (short === null ? [] : component)),
     ),
     ...stateChecks(needs, today),
-    ...losses,
+    ...losses.filter(({ what }) => what !== 'links'),
     ...objectives.map((objective) => objectiveCheck(described, objective)),
-    ...limitChecks(described, horizon, diskSpeedMonths(needs, horizon), today),
+    ...limitChecks(described, horizon, diskSpeedMonths(needs, horizon), today).map((check) =>
+      withLinkAfterLoss(check, losses),
+    ),
   ];
+}
+
+/** Lets the condition `links` also warn of a link that only a loss makes busy. More nodes would not help it. */
+function withLinkAfterLoss(check: Check, losses: readonly Check[]): Check {
+  const afterLoss =
+    check.what === 'links' && !check.trouble && losses.find(({ what }) => what === 'links')?.trouble;
+  return afterLoss ? { ...check, trouble: { ...afterLoss, status: 'warning' } } : check;
 }
 
 /** Returns the trouble if nodes are missing, or if no number of them is enough. An option then names what helps. */

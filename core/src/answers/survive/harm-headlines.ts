@@ -18,6 +18,7 @@ import { isProvedOverload, loadName } from '../../model/results/overload';
 import { stopsService } from '../../model/results/service';
 import { stopsMoreThanIsLost } from '../../model/results/state';
 import { type AfterLoss, type Breach, breachesBeforeRepair } from '../conditions/breaches';
+import { busyLinkAfter, linkWords } from '../conditions/busy-link';
 import { overloadToday } from '../judge/after-loss';
 import { survivalClasses } from '../judge/data-classes';
 import type { LossLevel } from '../judge/losses';
@@ -99,16 +100,18 @@ export function harmHeadlines(
   level: string,
   harm = harmOf(breach, after),
 ): Message[] {
-  const presentOverload = harm === 'overload' && overloadToday(described);
-  if (presentOverload) return [message(messages.overloaded, { scope: loadName(presentOverload) })];
+  const link = breach.what === 'links' ? after.link : undefined;
+  const already = harm === 'overload' && overloadedAlready(described, link !== undefined);
+  if (already) return [already];
   const overload = after.load.busy.find(isProvedOverload);
+  const scope = link ? linkWords(link).name : overload && loadName(overload);
   const paths = fatalPaths(described, breach, lossLevel);
   const isNamed = paths.length > 0 && paths.length <= maxNamedDomains;
   const args = {
     level,
     share: printShare(breach.amount),
     offline: printShare(mostOffline(after, lossLevel, isNamed ? paths : undefined)),
-    ...(overload && { scope: loadName(overload) }),
+    ...(scope && { scope }),
   };
   const wholes = basesOf(described, after);
   // A lens has no room for the base of a share, so it leaves the share out.
@@ -127,6 +130,16 @@ export function harmHeadlines(
   const short = shortOf((names.join(' or ').length <= maxShortNameLength ? named : general)[harm]);
   const where = { places: listOf(places, 'or'), names: listOf(names, 'or') };
   return [named, general].flatMap((templates) => worded(templates[harm], short, where));
+}
+
+/** Returns the headline if a link, or else a node, is overloaded without a further failure. */
+function overloadedAlready(described: Description, isOfLink: boolean): Message | undefined {
+  if (isOfLink) {
+    const link = busyLinkAfter(described, []);
+    return link?.status === 'failed' ? linkWords(link).already : undefined;
+  }
+  const overload = overloadToday(described);
+  return overload && message(messages.overloaded, { scope: loadName(overload) });
 }
 
 /** Returns the words for the data that the shares of a loss are shares of, the most exact first. */
@@ -158,6 +171,8 @@ function harmOf({ cause, amount }: Breach, { service, quorums }: AfterLoss): key
       return amount >= 1 || stopsService(service) ? 'outage' : 'partial';
     case 'no-tiproxy':
       return 'noProxy';
+    case 'busy-link':
+      return 'overload';
     case 'unwritable':
     case 'overload':
       return cause;

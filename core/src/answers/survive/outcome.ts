@@ -23,7 +23,7 @@ import type { AnswerOutcome } from '../../model/results/outcome';
 import type { Safety } from '../../model/results/safety';
 import { type Check, type Trouble, trouble, verdictOf } from '../../model/results/verdict';
 import { locationAssumption } from '../conditions/assumptions';
-import { type AfterLoss, type Breach, breachesOf, worstBreachFirst } from '../conditions/breaches';
+import { type AfterLoss, type Breach, breachesOf, provisoOf, worstBreachFirst } from '../conditions/breaches';
 import { lossChecks } from '../conditions/loss-checks';
 import type { Models } from '../judge/after-loss';
 import { levelIndex, levelsFrom } from '../judge/asked-levels';
@@ -196,16 +196,18 @@ function alreadyDownHeadlines(
 /** Returns the headlines for an uncertain breach. They say what the survival depends on. */
 function doubtHeadlines(
   { nodes }: Description,
-  { cause }: Breach,
+  breach: Breach,
   losses: readonly Loss[],
-  { quorums }: AfterLoss,
+  after: AfterLoss,
   level: string,
 ): Message[] {
   const byRole = nodesByRole(nodes);
   const survivesIf = (condition: Message) => message(messages.likely, { level, condition });
   const spreadCondition = (role: 'tidb' | 'tiproxy') =>
     message(messages.spread, { level, role: roleName(role) });
-  if (cause === 'offline' && quorums.onlyIf !== undefined) return [survivesIf(quorums.onlyIf)];
+  const { cause } = breach;
+  const proviso = provisoOf(breach, after);
+  if (proviso !== undefined) return [survivesIf(proviso)];
   if (cause === 'no-tidb' && byRole.tidb.length > 1) return [survivesIf(spreadCondition('tidb'))];
   if (cause === 'no-tiproxy' && byRole.tiproxy.length > 1) return [survivesIf(spreadCondition('tiproxy'))];
   if (cause !== 'no-majority') return [message(messages.unknown, { level })];
@@ -218,7 +220,7 @@ function doubtHeadlines(
       most: spareMembers(pdCount),
     },
   );
-  const mayLoseAllTidb = losses.some(({ after }) => after.service.tidb === 0);
+  const mayLoseAllTidb = losses.some((loss) => loss.after.service.tidb === 0);
   return mayLoseAllTidb
     ? [
         survivesIf(message(messages.both, { pd: pdCondition, tidb: spreadCondition('tidb') })),

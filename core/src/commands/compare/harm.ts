@@ -5,6 +5,7 @@ import { isMachineLevel } from '../../input/cluster/level-names';
 import type { BreachResult } from '../../model/results/breach-result';
 import type { Harm, OptionDifference } from '../../model/results/proposal/compare-result';
 import type { FailureEffect, FailureTable } from '../../model/results/results';
+import { isOverloadCause } from '../../model/results/state';
 import { levelsOf } from '../../present/summaries/survive';
 
 /** What a loss does, worst first. */
@@ -78,7 +79,7 @@ function sufferedBy(part: Part, failures: readonly FailureEffect[]): Suffered | 
     );
   const worstOf = (fatal: readonly BreachResult[]): Suffered => ({
     harm: fatal[0] && (fatal.some(({ cause }) => cause === 'data-lost') ? 'destroys-data' : 'stops-service'),
-    isOverload: fatal.every(({ cause }) => cause === 'overload'),
+    isOverload: fatal.every(({ cause }) => isOverloadCause(cause)),
   });
   const certain = failures.flatMap(({ breaches }) => marked('failed', breaches));
   const doubtful = failures.filter(({ breaches }) => marked('unknown', breaches).length > 0);

@@ -39,6 +39,7 @@ const messages = {
   it: tr('It {difference}.'),
   but: tr('But it {difference}.'),
   also: tr('It also {difference}.'),
+  inVain: tr('No gain was found that makes up for that.'),
   inReturn: tr('In return, it {difference}.'),
   waitAndPrice: tr('It {gain}, but also {difference}.'),
   shared: tr('With or without {option}, {verdict}.'),
@@ -162,7 +163,10 @@ function reasonsOf(
     one && one !== lead && !(hasPrice && one === price) ? [one] : [],
   );
   const isOk = last.outcome.status === 'ok';
-  const mark = remark('mark', !isOk && !isVerdictTold && markSentence(today, last, lead));
+  const mark = remark(
+    'mark',
+    news.isInVain ? message(messages.inVain) : !isOk && !isVerdictTold && markSentence(today, last, lead),
+  );
   // The drawbacks and the mark would take both sentences, so a shorter wait shares the first.
   const sharesSentence = gain?.isWait && gain !== lead && untold.length > 0 && mark.length > 0;
   const drawbacks = remark(

@@ -1,5 +1,6 @@
 /** Chooses the differences that the verdict on an option names, and gives the option its mark. */
 
+import { sum } from '../../base/collections/sum';
 import { type Message, message, tr, type Wording } from '../../base/messages/message';
 import { printNumber, printShare, printWait } from '../../base/units/print';
 import { levelWord } from '../../model/results/names';
@@ -11,7 +12,7 @@ import { unsizedRatio } from '../../model/results/proposal/space-ratio';
 import { printFactor } from '../../model/results/size/space-settings';
 import { componentNames } from '../../model/sizing/components';
 import { isFatalAlone } from './harm';
-import { drawbacksToName, revealedWait } from './latency';
+import { drawbacksToName, revealedWait, waitDifferences } from './latency';
 import { unevenLoss } from './uneven-loss';
 
 /** Each text continues a sentence that begins with the option's name. */
@@ -72,6 +73,8 @@ export interface News {
   readonly drawback?: NewsPhrase | undefined;
   /** What turns a ✓ into a warning. The option's own verdict does not check it. */
   readonly risk?: NewsPhrase | undefined;
+  /** True if the option only makes something worse, which also turns a ✓ into a warning. */
+  readonly isInVain?: boolean;
   /** How the option gets to its main difference, such as `has 9 TiKV instead of 6`. */
   readonly means?: Message | undefined;
   /** Set if `lead` names the domains that may not fail. It has the cause, if that is known. */
@@ -126,9 +129,11 @@ export function newsOf(today: ComparedOption, last: ComparedOption): News {
     first?.what === 'capacity' &&
     last.untilMonth === 0 &&
     one === phrase(first);
+  const isInVain = status === 'ok' && !risk && !gain && isOnlyWorse(today, last);
   const isMarkNamed = lead === phrase(fatal) || (lead === named && uneven?.loss.isPlanned === true);
   return {
-    status: status === 'ok' && risk ? 'warning' : status,
+    status: status === 'ok' && (risk || isInVain) ? 'warning' : status,
+    isInVain,
     lead,
     gain,
     bonus:
@@ -144,6 +149,19 @@ export function newsOf(today: ComparedOption, last: ComparedOption): News {
       lead === shortage ||
       (isMarkNamed && troubleKindOf(last) === 'survival' && !hasLikeTrouble(today, last)),
   };
+}
+
+/**
+ * Returns true if an option without a gain has a drawback, and gives nothing back for it. Fewer nodes and fewer replicas
+ * are a saving even without prices. A higher bill alone may buy what no model weighs, and a larger workload is a question.
+ */
+function isOnlyWorse(today: ComparedOption, last: ComparedOption): boolean {
+  const nodeCount = ({ nodes }: ComparedOption) => sum(nodes.map(({ count }) => count));
+  const isLeaner =
+    last.removed > 0 || nodeCount(last) < nodeCount(today) || (last.replicas ?? 0) < (today.replicas ?? 0);
+  // Of the keys of a workload, only those that route the requests change the waits.
+  const isQuestion = last.differsOnlyIn !== undefined && waitDifferences(today, last).length === 0;
+  return !isLeaner && !isQuestion && last.drawbacks.some(({ what }) => what !== 'cost');
 }
 
 function phraseOf(

@@ -180,9 +180,13 @@ export class RemedySearch {
     const after = trialSize(descriptionOf(proposal), this.options);
     // While nodes are missing, `size` judges neither the objectives nor a guessed or missing load. A condition that only
     // appears afterwards as unknown is therefore not worse.
+    // Nor is the doubt about the places of new Pods, which the scheduler chooses later, beside those of saved stores.
+    const isOfNewPods = (what: string) =>
+      proposal.lacksDumps && proposal.cluster.kubernetes && /^(quorums|pd|tidb|tiproxy)$/.test(what);
     const isWorseNow = ({ what, status }: Condition) =>
       isWorse(status, markOf(this.before, what) ?? 'ok') &&
-      (status === 'failed' || !/^objectives\.|^machines$|^(query|tiflash)-load$/.test(what));
+      (status === 'failed' ||
+        !(/^objectives\.|^machines$|^(query|tiflash)-load$/.test(what) || isOfNewPods(what)));
     const errorCount = ({ cluster, workspace }: Proposal) => clusterErrors(cluster, workspace).length;
     const { conditions } = after.outcome;
     const remaining = conditions.find(isLackOfCapacity) ?? conditions.find(isWorseNow);

@@ -3,9 +3,12 @@
 import { groupBy } from '../../base/collections/maps';
 import { type Message, message, tr } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
+import { isInSeries, spellingPoints } from '../../input/cluster/slips/spelling';
 import { strayMachines } from '../../input/cluster/subnets';
-import { describeCluster } from '../../model/description/describe';
+import { type Description, describeCluster } from '../../model/description/describe';
 import { domainOf, type Node } from '../../model/description/nodes';
+import { nodesAt, type Site } from '../../model/network/sites';
+import { levelWord } from '../../model/results/names';
 import { componentNames } from '../../model/sizing/components';
 import { editNote, type Note } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
@@ -17,6 +20,11 @@ import { locationOf, machinesOf, storesOf, zoneLevelOf } from './locations';
 const strayAddresses = tr('Some new machines have an address from the subnet of another site.');
 
 const messages = {
+  newSite: tr('The figures count {level:term} {name} as a new site, because today’s files do not name it.'),
+  newSites: tr('The figures count {names} as new sites, because today’s files do not name them.'),
+  misspeltSite: tr(
+    'The proposal creates {level:term} {name}, and counts it as a new site. Did you mean {near}?',
+  ),
   // The saved page takes the short form, which has no addresses.
   unplaced: {
     ...tr(
@@ -52,6 +60,7 @@ export function withCaveat(proposal: Proposal, caveat: Message): Proposal {
 /** Returns the caveats that hold after all edits of a proposal. */
 export function caveatsOf(proposal: Proposal): Note[] {
   return [
+    ...newSites(proposal),
     ...addressesOfOtherSites(proposal),
     ...(proposal.caveats ?? []),
     ...unplacedMachines(proposal),
@@ -59,6 +68,60 @@ export function caveatsOf(proposal: Proposal): Note[] {
     ...zoneWithoutPd(proposal),
     ...judgedByCity(proposal),
   ];
+}
+
+/** Names the sites that the edits have created, whichever edit did so. A site with only another name is not new. */
+function newSites(proposal: Proposal): Note[] {
+  const [before, after] = [descriptionOf(proposal.today), descriptionOf(proposal)];
+  if (after.hasUnnamedZones) return [];
+  const oldSites = before.network.sites.all.filter(({ path }) => path.size > 0);
+  const idsAt = ({ nodes, network }: Description, site: Site) =>
+    nodesAt(nodes, network.sites, site)
+      .map(({ id }) => id)
+      .sort()
+      .join();
+  const valueOn = (site: Site, level: string) => site.path.get(level)?.toLowerCase();
+  const isSame = (old: Site, site: Site) =>
+    [...old.path.keys()].every((level) => valueOn(old, level) === valueOn(site, level)) ||
+    idsAt(before, old) === idsAt(after, site);
+  const created = after.network.sites.all.flatMap((site) => {
+    const labels = [...site.path].map(([level, name]) => {
+      const known = oldSites.flatMap((old) => valueOn(old, level) ?? []);
+      const isNew = !known.includes(name.toLowerCase());
+      return {
+        level: levelWord(level),
+        name,
+        near: isNew ? meantName(name.toLowerCase(), known) : undefined,
+      };
+    });
+    const label =
+      labels.find(({ near }) => near) ?? labels.find(({ name }) => name === site.name) ?? labels.at(-1);
+    if (label === undefined || oldSites.some((old) => isSame(old, site))) return [];
+    return label.near ? label : { ...label, name: site.name };
+  });
+  const [first, ...others] = created.filter(({ near }) => !near);
+  const names = abbreviatedList([first ?? [], others].flat().map(({ name }) => name));
+  return [
+    ...created.flatMap(({ near, ...args }) =>
+      near ? editNote('problem', messages.misspeltSite, { ...args, near }) : [],
+    ),
+    ...(first
+      ? [
+          message(others.length === 0 ? messages.newSite : messages.newSites, {
+            level: first.level,
+            name: first.name,
+            names,
+          }),
+        ]
+      : []),
+  ];
+}
+
+/** Returns the known name of which `name` looks like a misspelling. The next name of a series is none. */
+function meantName(name: string, known: readonly string[]): string | undefined {
+  return isInSeries(name, (one) => known.includes(one))
+    ? undefined
+    : known.find((one) => spellingPoints(name, one) > 0);
 }
 
 /** Returns the edits that settle a caveat if they follow the present ones. */

@@ -18,6 +18,12 @@ const provisos = {
   elsewhere: tr('the Pods that share a Node run elsewhere'),
 };
 
+/** What must be true for a loss to be survived, as a clause that follows "if". */
+export interface Proviso extends Message {
+  /** Set if only this component depends on it, and the Regions' quorums do not. */
+  readonly role?: 'pd' | 'tidb' | 'tiproxy';
+}
+
 /** Returns true if no allowed placement puts two Pods of one component on a Node. Assumed Nodes are always enough. */
 export function arePodsApart(described: Description): boolean {
   return servingRoles.every((role) => mostOnNode(described, role) <= 1);
@@ -34,23 +40,27 @@ export function mustPodsBeApart(described: Description, role: Role): boolean {
 }
 
 /**
- * Returns what must hold of the Pods' Nodes for the loss of a domain of this level to be survived, as a clause that follows
- * "if". It is undefined if that does not matter.
+ * Returns what must hold of the Pods' Nodes for the loss of a domain of this level to be survived. It is undefined if
+ * that does not matter.
  */
-export function nodeProviso(described: Description, level: string): Message | undefined {
+export function nodeProviso(described: Description, level: string): Proviso | undefined {
   const { kubernetes } = described.source.cluster;
   if (kubernetes === undefined) return undefined;
   // Some Node certainly has too many Pods, but only a guess says which.
   if (described.crowdings?.length && rankOf(level) !== undefined) return message(provisos.elsewhere);
   // Without a list of Nodes, the level `machine` stands for single Pods, and the answer calls them so.
   const isOfNodes = level === 'machine' ? kubernetes.nodes !== undefined : isMachineLevel(level);
-  if (!isOfNodes || !mayShareNodeFatally(described)) return undefined;
+  const fatal = isOfNodes ? roleSharingNode(described) : undefined;
+  if (fatal === undefined) return undefined;
   const mustShare = servingRoles.some((role) => leastOnFullestNode(kubernetes, role) > 1);
-  return message(mustShare ? provisos.evenly : provisos.ownNodes);
+  return {
+    ...message(mustShare ? provisos.evenly : provisos.ownNodes),
+    ...(fatal !== 'tikv' && { role: fatal }),
+  };
 }
 
-/** Returns true if Pods whose Node is unknown may share one so that its loss stops the service. */
-const mayShareNodeFatally = remembered((described: Description): boolean => {
+/** Returns a component whose Pods may share a Node that is unknown, so that its loss stops the service. */
+const roleSharingNode = remembered((described: Description) => {
   const { instances, replication } = described.demand.subject.cluster;
   const { kubernetes } = described.source.cluster;
   const isLocated = ({ id, labels, plannedDomains = [] }: Instance) =>
@@ -73,13 +83,13 @@ const mayShareNodeFatally = remembered((described: Description): boolean => {
   const replicas = replication.maxReplicas.value;
   const isSpreadOverNodes = (most: number, count: number) =>
     seesNodes && Math.ceil(replicas / Math.ceil(count / most)) <= spareMembers(replicas);
-  return (
-    kubernetes !== undefined &&
-    (isFatal('pd', (most, count) => 2 * most < count) ||
-      isFatal('tidb', (most, count) => most < count) ||
-      isFatal('tiproxy', (most, count) => most < count || described.source.plan?.proxy === undefined) ||
-      isFatal('tikv', (most, count) => zones.size >= 3 || isSpreadOverNodes(most, count)))
-  );
+  const leavesEnough = {
+    tikv: (most: number, count: number) => zones.size >= 3 || isSpreadOverNodes(most, count),
+    pd: (most: number, count: number) => 2 * most < count,
+    tidb: (most: number, count: number) => most < count,
+    tiproxy: (most: number, count: number) => most < count || described.source.plan?.proxy === undefined,
+  };
+  return (['tikv', 'pd', 'tidb', 'tiproxy'] as const).find((role) => isFatal(role, leavesEnough[role]));
 });
 
 /** Unless a file names the zones, a spread over them proves nothing about Nodes: all Nodes may be in one. */

@@ -16,8 +16,18 @@ import type { Site } from './sites';
  * - `copy`: the messages of a leader to its followers and learners, for one entry of its Raft log.
  * - `report`: a server's report to PD's leader, for one report of any server.
  */
-export type FlowKind =
-  'timestamp' | 'leader' | 'point' | 'scan' | 'point-index' | 'scan-index' | 'copy' | 'report';
+export type FlowKind = (typeof flowKinds)[number];
+
+const flowKinds = [
+  'timestamp',
+  'leader',
+  'point',
+  'scan',
+  'point-index',
+  'scan-index',
+  'copy',
+  'report',
+] as const;
 
 /** The exchanges that start at one site, and are answered at another. */
 export interface Flow {
@@ -60,5 +70,19 @@ export const flowsOf = remembered((network: Network): readonly Flow[] => {
   }
   return [...flows].flatMap(([from, byEnd]) => [...byEnd].map(([to, counts]) => ({ from, to, counts })));
 });
+
+/** Returns flows that no loss can exceed: every exchange crosses every link, in both directions. */
+export function heaviestFlowsOf({ links, regions }: Network): Flow[] {
+  const copies = Math.max(0, ...regions.map(({ followers }) => followers.length));
+  const counts = new Map(flowKinds.map((kind) => [kind, kind === 'copy' ? copies : 1]));
+  return links.all().flatMap(({ ends: [[one], [other]] }) =>
+    one && other
+      ? [
+          { from: one, to: other, counts },
+          { from: other, to: one, counts },
+        ]
+      : [],
+  );
+}
 
 const reportingRoles: ReadonlySet<string> = new Set(['pd', 'tidb', 'tikv', 'tiflash']);

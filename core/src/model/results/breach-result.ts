@@ -7,6 +7,7 @@ import type { OutcomeStatus } from './outcome';
  * - `no-majority`: PD has lost its quorum.
  * - `guessed-load`: a resource runs short, but not at the low end of a guess.
  * - `unknown-cores`: an overload is possible, but the hardware is unknown.
+ * - `busy-link`: a link between two sites is busy or overloaded.
  * - `repair-off`: a setting stops the repair.
  * - `no-room`: the rebuilt copies do not fit.
  * - `fills-disk`: the rebuilt copies fill a disk to PD's limit.
@@ -24,6 +25,7 @@ export type BreachCause =
   | 'busy'
   | 'guessed-load'
   | 'unknown-cores'
+  | 'busy-link'
   | 'repair-off'
   | 'no-room'
   | 'fills-disk'

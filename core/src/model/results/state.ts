@@ -5,7 +5,7 @@
 
 import type { Unrendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
-import type { BreachResult } from './breach-result';
+import type { BreachCause, BreachResult } from './breach-result';
 import type { FailureEffect, FailureResult } from './results';
 import { stopsService } from './service';
 
@@ -23,18 +23,23 @@ export function serviceBreach<AnyBreach extends Unrendered<BreachResult>>({
 
 /**
  * The states of the service after a failure, from best to worst. The first three are marks. The last four refine the
- * mark `failed`. `overload`: the remaining nodes cannot carry the load. `partial`: some requests fail. `outage`: all
+ * mark `failed`. `overload`: the remaining nodes or links cannot carry the load. `partial`: some requests fail. `outage`: all
  * requests fail. `loss`: some Regions have no copy left.
  */
 export const failureStates = ['ok', 'warning', 'unknown', 'overload', 'partial', 'outage', 'loss'] as const;
 
 export type FailureState = (typeof failureStates)[number];
 
+/** Returns true if a failure with this cause only slows the service down. */
+export function isOverloadCause(cause: BreachCause | undefined): boolean {
+  return cause === 'overload' || cause === 'busy-link';
+}
+
 export function failureState(failure: Omit<Unrendered<FailureEffect>, 'count' | 'domains'>): FailureState {
   const { status = 'ok', cause } = serviceBreach(failure) ?? {};
   if (status !== 'failed') return status;
   if (cause === 'data-lost') return 'loss';
-  if (cause === 'overload') return cause;
+  if (isOverloadCause(cause)) return 'overload';
   return failure.unavailable >= 1 || stopsService(failure.service) ? 'outage' : 'partial';
 }
 

@@ -3,6 +3,7 @@
 import { allows } from '../../engines/scheduler/selectors';
 import type { Cluster, KubernetesIdentity } from '../../input/cluster/cluster';
 import { idsWithDumpedLabels, statedLabels, withSites } from '../../input/formats/operator/domains';
+import { withState } from '../../input/formats/pd/apply';
 import type { PlannedZone } from '../../input/formats/plan/plan';
 
 /**
@@ -14,7 +15,9 @@ export function withTodaysPodLocations(
   today: Cluster,
   sites: readonly PlannedZone[],
 ): Cluster {
-  if (later.kubernetes === undefined || later.running !== undefined) return later;
+  const { running } = later;
+  if (later.kubernetes === undefined || running?.state.stores !== undefined) return later;
+  if (running) return withState(withTodaysPodLocations(running.written, today, sites), running.state);
   const levels = later.replication.locationLabels.value;
   const dumpedIds = idsWithDumpedLabels(today);
   const todaysLabelsByPod = new Map(

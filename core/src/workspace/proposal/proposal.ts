@@ -21,7 +21,7 @@ import { type PlannedCluster, planPath, withFullLevel } from '../plans';
 import { type AnalysedFile, openWorkspace, type Workspace, type WorkspaceOptions } from '../workspace';
 import { asProposed, todayUnder, withBorrowedPlan } from './inherit';
 import type { Note } from './note';
-import { withoutNewPodsMissing } from './pod-locations';
+import { withoutNewPodsMissing, withTodaysPodLocations } from './pod-locations';
 import { proposedPlan, withChangedData } from './proposed-plan';
 
 const clusterLost = tr('With this value the files would no longer describe a whole cluster.');
@@ -242,17 +242,21 @@ export function reopened(
       workspace.files,
     );
   }
-  // The plan cannot state the other files of each store, or two sizes of one disk, so those stay with the proposal.
+  // The plan cannot state the other files of each store, or two sizes of one disk, and a Pod's Node would soon be outdated
+  // there. So those stay with the proposal.
+  const plan = workspace.plans.get(read);
   const { otherBytes, writtenDisks } = proposal.cluster;
   const kept =
-    proposal.lacksDumps && otherBytes && writtenDisks ? { ...read, otherBytes, writtenDisks } : read;
+    proposal.lacksDumps && otherBytes && writtenDisks
+      ? { ...withTodaysPodLocations(read, proposal.cluster, plan?.sites ?? []), otherBytes, writtenDisks }
+      : read;
   const edited = withoutNewPodsMissing(kept, proposal.today.cluster);
   const located = withFormerSubnets(edited, proposal.today.cluster);
   const todays = standInsOf(proposal.today.cluster);
   const proposedMachines = new Set(standInsOf(read).filter((address) => !todays.includes(address)));
   const planned = {
     cluster: proposedMachines.size > 0 ? { ...located, proposedMachines } : located,
-    plan: workspace.plans.get(read),
+    plan,
   };
   return {
     ...proposal,

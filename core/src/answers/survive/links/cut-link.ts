@@ -77,10 +77,11 @@ export function judgeLink(models: Models, down: readonly FailedDomain[], link: L
     : known;
   const tiflash = worstTiflash([after.tiflash, tiflashBehindCuts(described, byRole.tiflash, known)]);
   const breaches = breachesBeforeRepair(described, withFields(after, { tiflash })).sort(worstBreachFirst);
-  // Service returns even if TiFlash or the load is in doubt.
+  // Service returns even if TiFlash, the load or a link's traffic is in doubt.
   const breach = breaches.find(
     ({ what, status }) =>
-      status === 'failed' || (status === 'unknown' && what !== 'load' && what !== 'tiflash'),
+      status === 'failed' ||
+      (status === 'unknown' && what !== 'load' && what !== 'links' && what !== 'tiflash'),
   );
   const drawback = breaches.find(({ status }) => status === 'warning');
   const failing = alsoFailing(alsoFailing(reach.failing, reach.offline), after.quorums.offline);

@@ -13,7 +13,7 @@ import { printShare } from '../../../base/units/print';
 import { isMachineLevel } from '../../../input/cluster/level-names';
 import { diskLimitsOf } from '../../../model/disks/account/limits';
 import { calledAs, partName } from '../../../model/results/names';
-import type { Breach } from '../../conditions/breaches';
+import { type Breach, provisoOf } from '../../conditions/breaches';
 import { nodesLost } from '../../judge/damage';
 import type { Loss, LossLevel } from '../../judge/losses';
 import type { SurvivalModel } from '../../judge/model';
@@ -104,12 +104,13 @@ export function lossReason(model: SurvivalModel, broken: BrokenBy): LossReason |
       ...args,
     });
   if (breach.guess) return undefined;
+  if (cause === 'busy-link') return { text: worded(effects.any) };
   if (cause === 'no-room' || cause === 'fills-disk' || cause === 'repair-off' || cause === 'unknown-room')
     return { text: worded(effects[cause], { limit: printShare(diskLimitsOf(described).lowSpace) }) };
   if (status === 'unknown') {
     const roles = [...new Set([...perhaps].map(({ role }) => roleName(role)))];
     if (cause === 'no-majority' && byRole.pd.length === 0) return { text: worded(effects.noPd) };
-    if (cause === 'offline' && loss.after.quorums.onlyIf)
+    if (provisoOf(breach, loss.after))
       return {
         text: worded(
           loss.after.isGuess && described.hasUnnamedZones ? effects.unnamedZones : effects.unproved,

@@ -12,6 +12,7 @@ import type { AnswerOutcome } from '../../../model/results/outcome';
 import type { Remark, Topic } from '../../../model/results/statements/remark';
 import { isWorse, withRemarks } from '../../../model/results/verdict';
 import { breachesBeforeRepair, breachesOf, isOutage, worstBreachFirst } from '../../conditions/breaches';
+import { busiestLinkWords } from '../../conditions/busy-link';
 import { fullDisksTrouble } from '../../conditions/full-disks';
 import { afterLoss, type Models } from '../../judge/after-loss';
 import { levelsFrom } from '../../judge/asked-levels';
@@ -83,13 +84,19 @@ export function* explaining(outcome: Outcome, models: Models, asked?: Asked): Ge
     asked && keepsServing(asked.judgement, asked.question) && message(stillServes),
   );
   if (decisive !== undefined)
-    return withRemarks(outcome, [...lossRemarks(models, decisive, broken), ...serving]);
+    return withRemarks(outcome, [...lossRemarks(models, decisive, broken), ...linkCure(broken), ...serving]);
   const why = asked?.judgement.why;
   const level = wanted?.value ?? described.unknownLabels[0];
   const text = why
     ? message(messages.because, { why })
     : status === 'unknown' && level !== undefined && message(messages.noLevel, { level: levelWord(level) });
   return withRemarks(outcome, reason('not-judged', 'level', text));
+}
+
+/** Returns the step that gives a busy link enough bandwidth for each of the losses. */
+function linkCure(broken: readonly BrokenBy[]): Said[] {
+  const text = busiestLinkWords(broken.map(({ loss }) => loss.after))?.cure;
+  return text ? [{ id: 'widen-link', topic: 'links:bandwidth', part: 'todo', rank: 'main', text }] : [];
 }
 
 /** Returns why the decisive loss does harm, what else it stops, and the cures. */

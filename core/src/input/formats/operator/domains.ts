@@ -52,7 +52,7 @@ export function withSites(cluster: Cluster, sites: readonly PlannedZone[]): Clus
   const pods = cluster.instances.map((pod) => withKnownLocation(pod, cluster));
   const statedLabelsByPod = new Map(pods.map(({ pod, stated }) => [pod.id, stated]));
   const knownLabelsByPod = new Map(pods.map(({ pod, known }) => [pod.id, known]));
-  const knownSites = [...sites, ...sitesOfPods(statedLabelsByPod, sites.length > 0)];
+  const knownSites = sites.length > 0 ? sites : sitesOfPods([...statedLabelsByPod.values()]);
   const located = { ...kubernetes, sites: [...new Set(knownSites.map(({ zone }) => zone))] };
   const podSets = kubernetes.podSets.map((set) => {
     const zones = zonesOf(located, set, knownSites, cluster.replication.maxReplicas.value);
@@ -75,6 +75,17 @@ export function withSites(cluster: Cluster, sites: readonly PlannedZone[]): Clus
     withLabels(pod, known, (isComplete ? undefined : assumedLabelsByPod.get(pod.id)) ?? []),
   );
   return { ...cluster, instances, kubernetes: { ...located, podSets } };
+}
+
+/**
+ * Returns the cluster with the zones of its saved stores in the place of `sites`, unless another file names the zones.
+ * The Pods that are spread by zone, such as those of PD, are then known to use them too.
+ */
+export function withZonesOfStores(cluster: Cluster, storeLabels: readonly (readonly Label[])[]): Cluster {
+  const { kubernetes } = cluster;
+  if (kubernetes === undefined || kubernetes.nodes || kubernetes.sites?.length) return cluster;
+  const sites = sitesOfPods(storeLabels);
+  return sites.length === 0 ? cluster : withSites(cluster, sites);
 }
 
 /**
@@ -233,23 +244,20 @@ export function statedLabels(nodeLabels: readonly Label[] | undefined, levels: r
 type LabelsByPod = ReadonlyMap<string, readonly Label[]>;
 
 /**
- * If the plan puts individual Pods in at least this many zones, the other Pods are assumed to use the same zones. A
- * plan with fewer zones is probably unfinished.
+ * If the plan or a dump puts individual Pods in at least this many zones, the other Pods are assumed to use the same
+ * zones. A plan with fewer zones is probably unfinished.
  */
 const minZones = 3;
 
-/**
- * Returns the zones that the plan gives to individual Pods, as a substitute for `sites`. Returns none if the plan has
- * `sites`.
- */
-function sitesOfPods(statedLabelsByPod: LabelsByPod, hasSites: boolean): PlannedZone[] {
-  const sites = [...statedLabelsByPod.values()].flatMap((labels): PlannedZone[] => {
+/** Returns the zones in the labels of individual Pods, as a substitute for `sites`. */
+function sitesOfPods(labelsOfPods: readonly (readonly Label[])[]): PlannedZone[] {
+  const sites = labelsOfPods.flatMap((labels): PlannedZone[] => {
     const [zone, region] = [zoneLabel(labels), labels.find(({ key }) => isRegionKey(key))];
     return zone === undefined
       ? []
       : [{ zone: zone.value, at: zone.valueAt, ...(region && { region: region.value }) }];
   });
-  return !hasSites && new Set(sites.map(({ zone }) => zone)).size >= minZones ? sites : [];
+  return new Set(sites.map(({ zone }) => zone)).size >= minZones ? sites : [];
 }
 
 /**

@@ -12,6 +12,7 @@ import type { Label } from '../../cluster/label';
 import type { RunningState, RunningStore } from '../../cluster/running';
 import type { Sourced } from '../../cluster/source';
 import { findPath } from '../keys';
+import { withZonesOfStores } from '../operator/domains';
 import { readReplication } from '../replication';
 import { matchStores } from './match';
 import { dumpedPodId } from './match-pods';
@@ -21,7 +22,9 @@ import { dumpedPodId } from './match-pods';
  * file. Otherwise the dump's value and place are used. Stores that only PD has are added as instances, and listed in
  * `running.unlisted`. Instances that PD lacks or has removed are listed in `running.absent`.
  */
-export function withState(cluster: Cluster, state: RunningState): Cluster {
+export function withState(stated: Cluster, state: RunningState): Cluster {
+  const liveStores = state.stores?.filter((store) => store.state !== 'Tombstone') ?? [];
+  const cluster = withZonesOfStores(stated, liveStores.map(locationLabelsOfStore));
   const { storeOf, unmatchedStores } = matchStores(cluster, state.stores ?? state.singleStores ?? []);
   const updatedByOriginal = new Map(
     cluster.instances.map((instance) => [instance, withStore(instance, storeOf.get(instance))]),

@@ -202,6 +202,8 @@ function nextSteps(
   };
   const ofFacts = stepStatements('add-facts', next);
   if (outcome.status === 'unknown' && next.length > 0) return ofFacts;
+  // The verdict has the cure of a busy link, and no command adds to it.
+  if (outcome.decidedBy === 'links') return ofFacts;
   const harmful = levels.find(({ one }) => one?.bad);
   if (harmful?.one !== undefined && outcome.status === 'failed') {
     // More nodes or larger disks cure an overload, and disks that are full without any failure.
