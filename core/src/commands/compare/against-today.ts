@@ -2,6 +2,7 @@
 
 import { besideOverload } from '../../answers/conditions/used-servers';
 import { once } from '../../base/collections/remembered';
+import { sum } from '../../base/collections/sum';
 import { type Message, message, tr, type Wording } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
 import { asClause, listOf, paragraph } from '../../base/messages/punctuation';
@@ -68,7 +69,7 @@ export interface NewFindings {
 
 export type AgainstToday = Pick<
   ComparedOption,
-  'added' | 'removed' | 'revealsDistances' | 'unmodelled' | 'waitsNeedCpu'
+  'added' | 'removed' | 'savesHardware' | 'revealsDistances' | 'unmodelled' | 'waitsNeedCpu'
 >;
 
 /** The fields of today itself, and of an option that cannot be read. */
@@ -111,6 +112,7 @@ export function againstToday(today: Side, option: Named): AgainstToday & NewFind
     ...(overload && !besideOverload(before) && { waitsNeedCpu: overload.at }),
     added: machinesOnlyIn(after, before),
     removed: machinesOnlyIn(before, after),
+    ...(hasLessHardware(before, after) && { savesHardware: true }),
     ...(hidesDistances && { revealsDistances: true }),
     ...(unmodelled.length > 0 && { unmodelled }),
     found: differences.filter((one) => !isRevealed(one)),
@@ -140,6 +142,21 @@ export function againstToday(today: Side, option: Named): AgainstToday & NewFind
       ...(hidesDistances ? [distanceNote] : []),
     ],
   };
+}
+
+/** Returns true if the nodes are fewer, or if they have less of some resource in all, as far as the files state it. */
+function hasLessHardware(before: Description, after: Description): boolean {
+  const totalsOf = ({ demand }: Description) => {
+    const { instances } = demand.subject.cluster;
+    const keys = ['cpuCores', 'memoryBytes', 'diskBytes'] as const;
+    return [
+      instances.length,
+      ...keys.map((key) => sum(instances.map(({ resources }) => resources[key]?.value ?? 0))),
+    ];
+  };
+  const todays = totalsOf(before);
+  // Saved stores give their sizes to four digits.
+  return totalsOf(after).some((total, at) => total > 0 && total < 0.999 * (todays[at] ?? 0));
 }
 
 /** Returns true if TiKV lacks something other than space, or if some loss overloads the nodes that are left. */

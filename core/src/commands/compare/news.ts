@@ -1,6 +1,5 @@
 /** Chooses the differences that the verdict on an option names, and gives the option its mark. */
 
-import { sum } from '../../base/collections/sum';
 import { type Message, message, tr, type Wording } from '../../base/messages/message';
 import { printNumber, printShare, printWait } from '../../base/units/print';
 import { levelWord } from '../../model/results/names';
@@ -152,13 +151,11 @@ export function newsOf(today: ComparedOption, last: ComparedOption): News {
 }
 
 /**
- * Returns true if an option without a gain has a drawback, and gives nothing back for it. Fewer nodes and fewer replicas
+ * Returns true if an option without a gain has a drawback, and gives nothing back for it. Less hardware and fewer replicas
  * are a saving even without prices. A higher bill alone may buy what no model weighs, and a larger workload is a question.
  */
 function isOnlyWorse(today: ComparedOption, last: ComparedOption): boolean {
-  const nodeCount = ({ nodes }: ComparedOption) => sum(nodes.map(({ count }) => count));
-  const isLeaner =
-    last.removed > 0 || nodeCount(last) < nodeCount(today) || (last.replicas ?? 0) < (today.replicas ?? 0);
+  const isLeaner = last.savesHardware || (last.replicas ?? 0) < (today.replicas ?? 0);
   // Of the keys of a workload, only those that route the requests change the waits.
   const isQuestion = last.differsOnlyIn !== undefined && waitDifferences(today, last).length === 0;
   return !isLeaner && !isQuestion && last.drawbacks.some(({ what }) => what !== 'cost');

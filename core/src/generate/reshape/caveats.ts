@@ -84,7 +84,10 @@ function newSites(proposal: Proposal): Note[] {
   const isSame = (old: Site, site: Site) =>
     [...old.path.keys()].every((level) => valueOn(old, level) === valueOn(site, level)) ||
     idsAt(before, old) === idsAt(after, site);
+  // If today's files name no site at all, the first names for today's machines create none.
+  const oldIds = new Set(oldSites.length === 0 ? before.nodes.map(({ id }) => id) : []);
   const created = after.network.sites.all.flatMap((site) => {
+    if (nodesAt(after.nodes, after.network.sites, site).some(({ id }) => oldIds.has(id))) return [];
     const labels = [...site.path].map(([level, name]) => {
       const known = oldSites.flatMap((old) => valueOn(old, level) ?? []);
       const isNew = !known.includes(name.toLowerCase());

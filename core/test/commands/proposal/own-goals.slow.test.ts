@@ -37,6 +37,7 @@ describe('an edit that creates a site', () => {
     [named, 'add 3 tikv', undefined],
     [named, 'rename west south', undefined],
     [named, 'racks 2', undefined],
+    [named, 'place machine=10.1.1.2 zone=aest', /creates zone aest.* Did you mean east\?/],
   ] as const)
     it(`is ${expected ? '' : 'not '}reported for “${edit}”`, () => {
       const caveats = compared(files, edit).options.at(-1)?.caveats ?? [];
@@ -49,6 +50,7 @@ describe('the mark of a proposal that keeps the cluster sound', () => {
   for (const [files, edit, status, because] of [
     [sample, 'leaders zone=z1', 'warning', 'a third of the servers does all the work'],
     [filesOf('three-cities'), 'set workload.replicaRead=follower', 'warning', 'a follower must ask its far leader'],
+    [sample, 'replace tidb cpu=15', 'ok', 'it saves cores'],
     [sample, 'add 3 tikv', 'ok', 'it has more room'],
     [sample, 'remove 1 tidb', 'ok', 'it saves a machine'],
     [sample, 'set workload.growth=40%', 'ok', 'it only asks about more data'],

@@ -81,6 +81,8 @@ export interface ComparedOption extends ApplicationWaits {
   /** The numbers of machines that today lacks, and that only today has. */
   readonly added: number;
   readonly removed: number;
+  /** Set if the option has fewer nodes or cores, less memory or smaller disks than today, which saves money even without prices. */
+  readonly savesHardware?: true;
   /** Survival comes first in both lists, the worst harm first. Then comes a shortage, then a component, and then the largest ratio. */
   readonly gains: readonly OptionDifference[];
   readonly drawbacks: readonly OptionDifference[];
