@@ -1,7 +1,7 @@
 /** A link of a stated bandwidth counts in every answer about a loss. Its traffic is stated too, so the marks follow by arithmetic. */
 
 import { strict as assert } from 'node:assert';
-import { maintenance, simulate, size, survive } from '#core/index';
+import { maintenance, network, simulate, size, survive } from '#core/index';
 import type { AnswerOutcome } from '#core/model/results/outcome';
 import { zoned } from '../../cluster-of';
 
@@ -64,7 +64,12 @@ describe('a link after the loss of a zone', () => {
   });
 
   it('neither passes nor fails if only the middle of the estimate overloads it', () => {
-    const files = filesWith('100 Mbit/s', stated.replace('600 Mbit/s', '60..6000 Mbit/s'));
+    // The rows' size is not stated, so the estimate is wide. The link gets nine tenths of its middle with all zones up.
+    const plan = 'workload: { data: 100 GB, qps: 1000 }';
+    const waits = network(filesWith('1 Gbit/s', plan));
+    const bytes = waits.ok && waits.result.links.find(({ between }) => between === 'z1:z2')?.bytesPerSecond;
+    assert.ok(bytes && 5 * bytes.low < 2 * bytes.mid);
+    const files = filesWith(`${Math.round(0.9 * bytes.mid)} B/s`, plan);
     const [survival, stop] = [survive(files, { require: 'zone' }), maintenance(files, { stop: ['zone=z3'] })];
     assert.ok(survival.ok && stop.ok);
     assert.equal(survival.result.safety?.answer, 'unknown');

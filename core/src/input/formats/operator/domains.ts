@@ -382,9 +382,7 @@ export function assignZonesByNode(
   return places.map((place) => zoneByPlace.get(place));
 }
 
-/**
- * Assigns a zone to each Pod whose entry in `statedZones` is undefined. The other Pods get undefined.
- */
+/** Assigns a zone to each Pod whose entry in `statedZones` is undefined. The other Pods get undefined. */
 export function assignZonesRoundRobin(
   statedZones: readonly (string | undefined)[],
   { values: zones }: Zones,
