@@ -70,59 +70,47 @@ export function caveatsOf(proposal: Proposal): Note[] {
   ];
 }
 
-/** Names the sites that the edits have created, whichever edit did so. A site with only another name is not new. */
+/** Names the sites that the edits have created, whichever edit did so. */
 function newSites(proposal: Proposal): Note[] {
-  const [before, after] = [descriptionOf(proposal.today), descriptionOf(proposal)];
+  const created = createdSites(descriptionOf(proposal.today), descriptionOf(proposal));
+  const meant = created.filter(({ near }) => near === '');
+  const [first, second] = meant;
+  const names = abbreviatedList(meant.map(({ name }) => name));
+  return [
+    ...created
+      .filter(({ near }) => near !== '')
+      .map((args) => editNote('problem', messages.misspeltSite, args)),
+    ...(first ? [second ? message(messages.newSites, { names }) : message(messages.newSite, first)] : []),
+  ];
+}
+
+/** Returns the level and the name of each site that only `after` has. `near` is the name that was probably meant, or empty. */
+function createdSites(before: Description, after: Description) {
   if (after.hasUnnamedZones) return [];
+  const { sites } = after.network;
   const oldSites = before.network.sites.all.filter(({ path }) => path.size > 0);
-  const idsAt = ({ nodes, network }: Description, site: Site) =>
-    nodesAt(nodes, network.sites, site)
-      .map(({ id }) => id)
-      .sort()
-      .join();
   const valueOn = (site: Site, level: string) => site.path.get(level)?.toLowerCase();
   const isSame = (old: Site, site: Site) =>
-    [...old.path.keys()].every((level) => valueOn(old, level) === valueOn(site, level)) ||
-    idsAt(before, old) === idsAt(after, site);
-  // If today's files name no site at all, the first names for today's machines create none.
-  const oldIds = new Set(oldSites.length === 0 ? before.nodes.map(({ id }) => id) : []);
-  const created = after.network.sites.all.flatMap((site) => {
-    if (nodesAt(after.nodes, after.network.sites, site).some(({ id }) => oldIds.has(id))) return [];
+    [...old.path.keys()].every((level) => valueOn(old, level) === valueOn(site, level));
+  // A site is only renamed if it has nodes whose site is gone, or whose files named no site at all.
+  const staying = oldSites.filter((old) => sites.all.some((site) => isSame(old, site)));
+  const isRenamed = (node: Node) => !before.network.sites.of(node).some((old) => staying.includes(old));
+  const renamedIds = new Set(before.nodes.filter(isRenamed).map(({ id }) => id));
+  return sites.all.flatMap((site) => {
+    if (staying.some((old) => isSame(old, site))) return [];
+    const hasOldNodes = nodesAt(after.nodes, sites, site).some(({ id }) => renamedIds.has(id));
     const labels = [...site.path].map(([level, name]) => {
-      const known = oldSites.flatMap((old) => valueOn(old, level) ?? []);
-      const isNew = !known.includes(name.toLowerCase());
-      return {
-        level: levelWord(level),
-        name,
-        near: isNew ? meantName(name.toLowerCase(), known) : undefined,
-      };
+      const known = (hasOldNodes ? staying : oldSites).flatMap((old) => valueOn(old, level) ?? []);
+      return { level: levelWord(level), name, near: meantName(name.toLowerCase(), known) ?? '' };
     });
-    const label =
-      labels.find(({ near }) => near) ?? labels.find(({ name }) => name === site.name) ?? labels.at(-1);
-    if (label === undefined || oldSites.some((old) => isSame(old, site))) return [];
-    return label.near ? label : { ...label, name: site.name };
+    const own = labels.find(({ name }) => name === site.name) ?? labels.at(-1);
+    return labels.find(({ near }) => near !== '') ?? (own && !hasOldNodes ? { ...own, name: site.name } : []);
   });
-  const [first, ...others] = created.filter(({ near }) => !near);
-  const names = abbreviatedList([first ?? [], others].flat().map(({ name }) => name));
-  return [
-    ...created.flatMap(({ near, ...args }) =>
-      near ? editNote('problem', messages.misspeltSite, { ...args, near }) : [],
-    ),
-    ...(first
-      ? [
-          message(others.length === 0 ? messages.newSite : messages.newSites, {
-            level: first.level,
-            name: first.name,
-            names,
-          }),
-        ]
-      : []),
-  ];
 }
 
 /** Returns the known name of which `name` looks like a misspelling. The next name of a series is none. */
 function meantName(name: string, known: readonly string[]): string | undefined {
-  return isInSeries(name, (one) => known.includes(one))
+  return known.includes(name) || isInSeries(name, (one) => known.includes(one))
     ? undefined
     : known.find((one) => spellingPoints(name, one) > 0);
 }

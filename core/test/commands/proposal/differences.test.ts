@@ -124,7 +124,7 @@ describe('the gains and drawbacks of an option', () => {
     [{ waits: waiting(8.1), writeMs: exactly(9.1), untilMonth: 22 }, '✓ Option B has as many nodes as today, and survives the same failures. With this change, all is well.'],
     [{ costPerMonth: 990 }, '✓ Option B saves 10 USD a month. With this change, all is well.'],
     [{ costPerMonth: 1100, untilMonth: 23, until: 'month 23' }, '✓ Option B lasts until month 23 instead of month 20. But it costs 100 USD more a month.'],
-    [{ costPerMonth: 2000, waits: waiting(30) }, '✓ Option B makes a write wait 30 ms instead of 10 ms. With this change, all is well.'],
+    [{ costPerMonth: 2000, waits: waiting(30) }, '▲ Option B makes a write wait 30 ms instead of 10 ms. No gain was found that makes up for that.'],
     [{ waits: waiting(9), writeMs: exactly(5) }, '✓ Option B takes 5 ms for a write instead of 10 ms. With this change, all is well.'],
     [{ waits: waiting(4, 9) }, '✓ Option B cuts a write’s wait from 10 ms to 4 ms, but a read waits 9 ms. With this change, all is well.'],
     [{ waits: waiting(13), ...survivalOf('machine ✓, zone ✓, region ✓') }, '✓ Unlike today’s cluster, option B survives the loss of any one region. But it makes a write wait 13 ms instead of 10 ms.'],

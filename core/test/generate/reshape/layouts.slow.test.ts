@@ -27,7 +27,10 @@ function outcomeOf(files: Files, edits: string) {
   const [old = [], wanted = []] = [today, after.result].map((one) => [
     ...new Set(one.cluster.instances.map(({ host }) => host?.value)),
   ]);
-  const caveats = caveatsOf(after.result).map((one) => render(one, 'en'));
+  // Another test has the sentence on new sites, which most layouts have.
+  const caveats = caveatsOf(after.result)
+    .map((one) => render(one, 'en'))
+    .filter((text) => !text.startsWith('The figures count'));
   // These clusters have no objective, so two cities always end with the caveat that asks for one.
   if (/two-cities(?!.*layout)/.test(edits))
     assert.match(caveats.pop() ?? '', /`set objectives\.survive=\w+`/);
