@@ -184,10 +184,8 @@ export function simulateOutcome(
     })),
   ];
   const isOnlyAboutWrites = writes?.status === 'ok' && ending.failures.length === 0;
-  return withRemarks(
-    verdictOf(checks, isOnlyAboutWrites ? writes.headlines : okHeadlines),
-    linkRemarks(states),
-  );
+  const verdict = verdictOf(checks, isOnlyAboutWrites ? writes.headlines : okHeadlines);
+  return withRemarks(verdict, linkRemarks(states, verdict.decidedBy === 'links' ? 'reason' : 'also'));
 }
 
 /**
@@ -228,10 +226,10 @@ function lostWritesTrouble(lossConditions: readonly Check[]): Check['trouble'] {
 }
 
 /** Names the busiest link after the losses, with its figure and its cure. */
-function linkRemarks(states: readonly AfterLoss[]): Unrendered<Remark>[] {
+function linkRemarks(states: readonly AfterLoss[], part: 'reason' | 'also'): Unrendered<Remark>[] {
   const words = busiestLinkWords(states);
   const text = words && paragraph([message(messages.afterLoss, { why: words.why }), words.cure]);
-  return text ? [{ id: 'busy-link', topic: 'links:bandwidth', part: 'also', rank: 'vital', text }] : [];
+  return text ? [{ id: 'busy-link', topic: 'links:bandwidth', part, rank: 'vital', text }] : [];
 }
 
 /** Returns a function that raises the weight of the condition with this name, so that it wins a tie for the headline. */
