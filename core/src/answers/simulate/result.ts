@@ -19,7 +19,7 @@ import { isLikelyOverload } from '../../model/results/overload';
 import type { SimulateResult } from '../../model/results/results';
 import { troublesOf } from '../../model/results/simulation/likely';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
-import { verdictSentence } from '../../model/results/verdict';
+import { isWorse, verdictSentence } from '../../model/results/verdict';
 import { highestSafeFill } from '../../simulator/pd/assumed-fill';
 import { evenLeaders } from '../../simulator/pd/even-leaders';
 import { clientOf } from '../../simulator/simulation/client';
@@ -197,8 +197,11 @@ export function simulationResultOf(
       sites: likelyCut.sites.map(({ status }) => status),
       replaces: troublesOf(outcome),
     };
+  const overloadsLink = outcome.conditions.some(
+    ({ what, status }) => what === 'links' && isWorse(status, 'warning'),
+  );
   const verdict = {
-    ok,
+    ok: ok && !overloadsLink,
     sentence: paragraph([failureMessage(ending), verdictSentence(outcome), ...details]),
     ...(restartCauseMessage && { cause: restartCauseMessage }),
     objectives,

@@ -38,6 +38,7 @@ describe('a link after the loss of a zone', () => {
       assert.ok(survival.ok && simulation.ok && stop.ok);
       assert.deepEqual(marksOf(survival.result.outcome), [status]);
       assert.deepEqual(survival.result.safety?.unsafe, unsafe);
+      assert.equal(simulation.result.verdict.ok, status === 'ok');
       assert.equal(survival.result.safety?.answer, status === 'ok' ? 'safe' : 'unsafe');
       assert.deepEqual([simulation.result.outcome.status, stop.result.outcome.status], [status, status]);
     });
