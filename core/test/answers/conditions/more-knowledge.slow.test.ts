@@ -1,6 +1,6 @@
 /**
  * The law of saved state: it only adds knowledge. With saved stores that agree with the files, no known fact becomes
- * unknown, and no option disappears.
+ * unknown, and no option disappears unless a saved figure rules it out.
  */
 
 import { strict as assert } from 'node:assert';
@@ -65,6 +65,18 @@ function knowledgeOf(files: readonly InputFile[]): string[] {
   ];
 }
 
+/** Returns true if the cluster needs as many TiKV without room for a repair, which rules out the remedy `objective`. */
+function savesNoStoreWithoutRepair(files: readonly InputFile[]): boolean {
+  const replacing = files.map((file) =>
+    file.path === 'db.plan.yaml' ? { ...file, text: `${file.text}objectives: { repair: replace }\n` } : file,
+  );
+  const [kept, givenUp] = [files, replacing].map((some) => {
+    const sizing = size(some, { today });
+    return sizing.ok && sizing.result.needs.find(({ component }) => component === 'tikv')?.count.mid;
+  });
+  return files.some(({ path }) => path === 'db.plan.yaml') && kept === givenUp;
+}
+
 /** Asserts the law, and returns what is known without the saved stores. */
 function assertNothingIsLost(files: readonly InputFile[], exceptions: readonly string[] = []): string[] {
   const saved = [...files, savedStores(files)];
@@ -76,7 +88,9 @@ function assertNothingIsLost(files: readonly InputFile[], exceptions: readonly s
   );
   const [before, after] = [knowledgeOf(files), knowledgeOf(saved)];
   assert.deepEqual(
-    before.filter((fact) => ![...after, ...exceptions].includes(fact)),
+    before
+      .filter((fact) => ![...after, ...exceptions].includes(fact))
+      .filter((fact) => fact !== 'the remedy objective' || !savesNoStoreWithoutRepair(saved)),
     [],
   );
   return before;
