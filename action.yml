@@ -71,6 +71,7 @@ runs:
       shell: bash
       env:
         PATHS: ${{ inputs.paths }}
+        FAIL_ON: ${{ inputs.fail-on }}
         CHANGE_FROM: ${{ inputs.change-from }}
         CLUSTER_VERSION: ${{ inputs.cluster-version }}
         LINK_BASE: ${{ github.server_url }}/${{ github.repository }}/blob/${{ github.sha }}/
@@ -79,6 +80,7 @@ runs:
         read -r -a paths <<<"${PATHS//[$'\r\n']/ }"
         flags=(--format markdown --link-base "$LINK_BASE")
         if test -n "$CLUSTER_VERSION"; then flags+=(--cluster-version "$CLUSTER_VERSION"); fi
+        if test "$FAIL_ON" = never; then flags+=(--fail-on never); fi
         code=0
         for path in "${paths[@]}"; do
           node "$REGIONWISE" change "$CHANGE_FROM:$path" "$path" "${flags[@]}" >>"$GITHUB_STEP_SUMMARY" || code=$?

@@ -61,15 +61,21 @@ function surviveOpened(
     refusal !== undefined && options.require !== undefined
       ? { ok: false, problem: refusal.reason }
       : withMeasuredQps(surviveDescribed(described, options), described, options);
+  const { safety: own } = judged.ok ? judged.result : {};
+  const unsettled = own ? unsettledFiles(own, opened, files, options) : [];
   const answer = answerOn(workspace, cluster, options.language, () => judged, {
+    // A gate keeps its ✓ if the loss is safe however a doubt turns out.
+    ...(own?.answer === 'safe' && options.require !== undefined && { unread: unsettled }),
     further: isAboutLinks(options) ? ['waits'] : [],
   });
-  const { safety: own } = answer.ok ? answer.result : {};
   if (!answer.ok || own === undefined) return answer;
   // A script reads `safety`, so it follows a mark that the files have changed.
-  const isDoubted = own.answer === 'safe' && isWorse(markOf(answer.result, 'files') ?? 'ok', 'warning');
+  const isDoubted =
+    own.answer === 'safe' &&
+    options.require !== undefined &&
+    isWorse(markOf(answer.result, 'files') ?? 'ok', 'warning');
   const doubt =
-    doubtAbout(own, opened, files, options) ?? (isDoubted ? message(messages.faultyFiles) : undefined);
+    doubtAbout(own, opened, unsettled, options) ?? (isDoubted ? message(messages.faultyFiles) : undefined);
   if (doubt === undefined) return answer;
   const safety = rendered<Safety>(withDoubt(own, doubt), options.language);
   return { ok: true, result: withFields(answer.result, { safety }) };
@@ -120,13 +126,13 @@ const maxContradictions = 2;
 /** Each site at which the application may run repeats the work too. */
 const maxSites = 12;
 
-/** Returns a clause on what the files leave open, unless the answer is the same whichever way that turns out. */
-function doubtAbout(
+/** Returns the unread files, without those for which the answer is the same whichever way their doubt turns out. */
+function unsettledFiles(
   { answer }: Safety,
   { cluster, plan, workspace }: OpenedCluster,
   files: readonly InputFile[],
   options: Options,
-): Message | undefined {
+): UnreadFile[] {
   const unread = unreadFiles(cluster, workspace);
   const isSame = (other: Result<SurviveResult>) => other.ok && other.result.safety?.answer === answer;
   const isSettled = ({ doubt: { rivals, perhapsDown, mayHideSurvival } }: UnreadFile) => {
@@ -139,9 +145,17 @@ function doubtAbout(
       );
     return unread.length <= maxContradictions && rivals?.every((rival) => isSame(without(rival))) === true;
   };
-  if (answer === 'unknown') return undefined;
-  const open = unread.find((file) => !isSettled(file));
-  if (open !== undefined) return open.doubt.clause ?? message(messages.unread, { path: open.path });
+  return answer === 'unknown' ? [] : unread.filter((file) => !isSettled(file));
+}
+
+/** Returns a clause on what the files leave open. */
+function doubtAbout(
+  { answer }: Safety,
+  { cluster, plan, workspace }: OpenedCluster,
+  [unread]: readonly UnreadFile[],
+  options: Options,
+): Message | undefined {
+  if (unread !== undefined) return unread.doubt.clause ?? message(messages.unread, { path: unread.path });
   if (answer !== 'safe') return undefined;
   const broken = recordOf(cluster, workspace).find(({ use }) => use === 'not-understood');
   if (broken !== undefined) return message(messages.unread, { path: broken.path });

@@ -29,11 +29,10 @@ export { ignoredValues } from './record/plan-values';
 export { blockingUnreadFile, unreadFiles } from './record/record';
 export { type Renaming, renamingOf } from './rename/rename';
 export { nearestSetting, type SettingsByPath, settingsAmong } from './settings';
+export type { FileView, NeighbourFile } from './tree/file-view';
+export { mayBeNeighbour } from './tree/found-files';
 export {
   candidatesFor,
-  type FileView,
-  mayBeNeighbour,
-  type NeighbourFile,
   namedTopologies,
   neighbourhoodOf,
   referencesIn,

@@ -191,8 +191,10 @@ describe('what keeps the Pods of a group apart', () => {
       assert.equal(answerOf(files).safety, safety);
       const codes = /no-spread|idle-constraint|pod-pending/;
       assert.match(messagesOf(files, codes), finding);
+      // No gate passes a manifest that Kubernetes refuses.
+      const isRefused = /an overlay must not set them/.test(messagesOf(files, /./));
       if (messagesOf(files, codes).startsWith('warning'))
-        assert.equal(answerOf(fixed(files, codes)).safety, 'safe');
+        assert.equal(answerOf(fixed(files, codes)).safety, isRefused ? 'unknown' : 'safe');
     });
 
   it('takes the zone of a policy rather than that of the overlay', () => {

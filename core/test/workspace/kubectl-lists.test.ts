@@ -14,7 +14,7 @@ describe('lists that leave something open', () => {
     ['whole lists', [nodes(), pods()], 'ok safe'],
     ['a missing TiKV', [nodes(), pods({ tikv: 'a1 - c1' })], 'unknown unknown'],
     ['a missing PD', [nodes(), pods({ pd: 'a1 b1 -' })], 'unknown unknown'],
-    ['a missing TiDB, beside others in two zones', [nodes(), pods({ tidb: 'a1 b1 -' })], 'unknown safe'],
+    ['a missing TiDB, beside others in two zones', [nodes(), pods({ tidb: 'a1 b1 -' })], 'ok safe'],
     ['two missing TiDB', [nodes(), pods({ tidb: 'a1 - -' })], 'unknown unknown'],
     ['a missing TiKV, and two in one zone', [nodes(), pods({ tikv: 'a1 a2 -' })], 'failed unsafe'],
     [
@@ -64,7 +64,7 @@ describe('lists that leave something open', () => {
     [
       'two found lists that are both safe',
       [nodes(), pods({}, 'state/pods.txt'), pods({ tikv: 'a2 b1 c1' }, 'state/pods-old.txt')],
-      'unknown safe',
+      'ok safe',
     ],
     [
       'two found lists of Nodes that disagree',

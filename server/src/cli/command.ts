@@ -60,7 +60,7 @@ export interface FlagValues {
 }
 
 /** What a command has printed. `exitCodeOf` turns it into the exit code. */
-export interface Ending {
+export interface CommandEnd {
   /** The mark of the verdict. */
   readonly mark?: OutcomeStatus | undefined;
   /** True if the command's own rule fails whatever the mark is, as for a missed expectation. */
@@ -87,7 +87,7 @@ export interface CliCommand {
   /** Returns the best mark that exits with 1 by default. Every command that prints a verdict has it, and takes `--fail-on`. */
   readonly failsOn?: (flags: FlagValues) => 'failed' | 'unknown' | 'never';
   /** Runs the command. If it returns a refusal, the caller prints that on standard error and exits with code 2. */
-  readonly run: (call: Call) => Promise<Ending | UsageRefusal>;
+  readonly run: (call: Call) => Promise<CommandEnd | UsageRefusal>;
 }
 
 /** Some commands under one title of the help. */

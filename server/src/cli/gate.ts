@@ -2,7 +2,7 @@
 
 import { tr } from '#core/base';
 import { isWorse, type OutcomeStatus } from '#core/model';
-import type { CliCommand, Ending, Flag, FlagValues } from './command';
+import type { CliCommand, CommandEnd, Flag, FlagValues } from './command';
 import { type ExitCode, exitCode } from './exit';
 
 /** The values of `--fail-on`. Each includes those before it, except the last. */
@@ -25,7 +25,11 @@ export function worstMark(marks: readonly OutcomeStatus[]): OutcomeStatus {
 }
 
 /** Returns the exit code for what a command printed. With `--fail-on`, only the mark counts. */
-export function exitCodeOf({ failsOn }: CliCommand, { mark, fails }: Ending, flags: FlagValues): ExitCode {
+export function exitCodeOf(
+  { failsOn }: CliCommand,
+  { mark, fails }: CommandEnd,
+  flags: FlagValues,
+): ExitCode {
   const chosen = failsOn && failMarks.find((one) => one === flags.text('fail-on'));
   const limit = chosen ?? failsOn?.(flags) ?? 'never';
   const reachesLimit = mark !== undefined && limit !== 'never' && !isWorse(limit, mark);

@@ -42,7 +42,7 @@ export interface InputOptions {
   readonly set?: readonly string[];
 }
 
-export interface Input extends InputSet {
+export interface CallInput extends InputSet {
   readonly options: InputOptions;
   /** The warnings about the replies of `--pd`. */
   readonly warnings: readonly Message[];
@@ -69,7 +69,7 @@ export function readOptions({ flags, language, terminal }: Call): InputOptions |
  * Reads the input of a command. Refuses if a named file is unreadable, because the other files could describe only a
  * part of the cluster. An unreadable file that was only found in a folder is reported after the answer.
  */
-export async function readInput(call: Call): Promise<Input | UsageRefusal> {
+export async function readInput(call: Call): Promise<CallInput | UsageRefusal> {
   const { command, paths, flags, terminal } = call;
   const options = readOptions(call);
   if (isRefusal(options)) return options;
@@ -105,7 +105,7 @@ function inMemory({ kind, text }: ImportedDump): InputFile {
 }
 
 /** One version of a cluster, with the operand that names it. */
-export interface Version {
+export interface ReadVersion {
   readonly operand: string;
   readonly files: readonly InputFile[];
 }
@@ -114,13 +114,13 @@ export interface Version {
  * Reads each operand as one version of a cluster, today's first. Saved and pasted output describes what runs, so it
  * joins today's version. Refuses if any file is unreadable, because skipping it would look like a change to the cluster.
  */
-export async function readVersions(call: Call): Promise<readonly Version[] | UsageRefusal> {
+export async function readVersions(call: Call): Promise<readonly ReadVersion[] | UsageRefusal> {
   const { paths, flags, terminal } = call;
   const [first, ...later] = paths;
   if (first === undefined) return [];
   const outputs = await stateFoldersAmong(later, terminal);
   const state = outputs.length > 0 || flags.has('state') ? false : undefined;
-  const others: Version[] = [];
+  const others: ReadVersion[] = [];
   for (const operand of later.filter((path) => !outputs.includes(path))) {
     const files = whole(await readFiles([operand], terminal, { state }));
     if (isRefusal(files)) return files;

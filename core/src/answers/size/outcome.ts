@@ -279,11 +279,13 @@ export function sizeChecks(
   ];
 }
 
-/** Lets the condition `links` also warn of a link that only a loss makes busy. More nodes would not help it. */
+/** Lets the condition `links` also warn of a link that only a loss overloads. A loss may use up its reserve. */
 function withLinkAfterLoss(check: Check, losses: readonly Check[]): Check {
   const afterLoss =
     check.what === 'links' && !check.trouble && losses.find(({ what }) => what === 'links')?.trouble;
-  return afterLoss ? { ...check, trouble: { ...afterLoss, status: 'warning' } } : check;
+  return afterLoss && afterLoss.status !== 'warning'
+    ? { ...check, trouble: { ...afterLoss, status: 'warning' } }
+    : check;
 }
 
 /** Returns the trouble if nodes are missing, or if no number of them is enough. An option then names what helps. */

@@ -19,7 +19,13 @@ import type { GuessNote } from '../../model/results/outcome';
 import { type OutcomeStatus, statusMarks } from '../../model/results/outcome';
 import type { Warned } from '../../model/results/results';
 import type { FigureDays } from '../../model/results/size/figure-days';
-import { firstErrorId, lackedFactId, type Rank, remarksOf } from '../../model/results/statements/remark';
+import {
+  firstErrorId,
+  isStrayReason,
+  lackedFactId,
+  type Rank,
+  remarksOf,
+} from '../../model/results/statements/remark';
 import { outageId } from '../../model/results/verdict';
 import type { Column, Section, Statement, Summary, Table, Value } from '../summary';
 import { inputFilesSection } from './input-files';
@@ -153,6 +159,8 @@ export function summaryOf(result: Answer, options: SummaryOptions, listed: Liste
         : statementsOf({ id: outageId, topic: 'now', part: 'reason', rank: 'vital' }, now?.sentence)),
       ...statementsOf({ id: 'guess', topic: 'measurements', part: 'reason', rank: 'vital' }, guess?.sentence),
     ),
+    // A file that gives the headline explains it better than the command's own reason.
+    ...unlessOwn(...remarksOf(outcome).filter(isStrayReason)),
     ...own.filter((one) => !isStep(one)),
     ...unlessOwn(
       ...statementsOf(
@@ -163,7 +171,7 @@ export function summaryOf(result: Answer, options: SummaryOptions, listed: Liste
       ),
       // Under another title, such as *If this happens*, the correction of a file would be misread.
       ...remarksOf(outcome)
-        .filter(({ id }) => id !== outageId && id !== firstErrorId)
+        .filter((one) => one.id !== outageId && one.id !== firstErrorId && !isStrayReason(one))
         .map((one) => (parts.todoTitle && isStep(one) ? { ...one, part: 'reason' as const } : one)),
       ...figureDayStatements(result),
       ...uncountedStatements(uncounted),

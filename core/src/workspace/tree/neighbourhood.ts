@@ -5,10 +5,6 @@
 
 import { remembered } from '../../base/collections/remembered';
 import { isToml } from '../../base/text/toml/toml-file';
-import type { Directive } from '../../base/text/tree/node';
-import { kindByName } from '../../input/formats/pd/kind';
-import type { Scenario } from '../../input/formats/scenario/scenario';
-import { isKubectlName } from '../../input/import/kubectl/file-names';
 import { isFoundList } from '../../input/import/kubectl/found';
 import { baseDirective, type InputFile, type ReadFile } from '../files';
 import {
@@ -19,7 +15,6 @@ import {
   isDumpName,
   isPlacement,
   isPlacementName,
-  isPlanName,
   isScenarioName,
   isUnassignedPlacement,
   isWorthReading,
@@ -30,72 +25,14 @@ import {
   relatedByContent,
   topologiesOf,
 } from '../neighbours';
-import { commonFolder, folderOf, isSameName, nameOf, resolvePath, sameFolder } from '../paths';
+import { commonFolder, isSameName, resolvePath, sameFolder } from '../paths';
 import { planPath } from '../plans';
 import { analyseFile } from '../workspace';
+import type { CandidateFile, FileView, Located, NeighbourFile, References } from './file-view';
+import { foundFiles, mayBeRead } from './found-files';
 import { mayMatter } from './harmless-names';
-import { isInState, isOutput, listsStoresOf, roleInState } from './saved-state';
-import { strayKindOf } from './stray-kinds';
+import { roleInState } from './saved-state';
 import { filesBelow, namesAmong } from './subfolders';
-
-interface Located {
-  readonly path: string;
-}
-
-/** The parts of a file that name other files. */
-export interface References {
-  readonly directives: readonly Directive[];
-  readonly scenario?: Scenario | undefined;
-}
-
-/** What the caller has loaded so far. `F` is its way to address a file, which need not exist. */
-export interface FileView<F extends Located> {
-  /** Returns the file that `from` calls `name`, or undefined if there can be none. */
-  locate(from: F, name: string): F | undefined;
-  /** Returns the names in the folder of a file. The name of a subfolder ends with `/`. */
-  namesBeside(file: F): readonly string[];
-  /** Returns the names in that folder whose texts are at hand, and so are searched however large the folder is. */
-  openBeside?(file: F): readonly string[];
-  /** Returns true if the file was found in a folder that the user named, whose subfolders have been read too. */
-  isInNamedFolder?(file: F): boolean;
-  referencesOf(file: F): References | undefined;
-  analysed(file: F): ReadFile | undefined;
-  /** Returns a loaded file without parsing it. */
-  loaded(file: F): LoadedFile | undefined;
-}
-
-export interface CandidateFile<F> {
-  readonly file: F;
-  /**
-   * A file is `named` in a text, has a name `implied` by convention, or is only `listed` in a folder. It is `other` if no
-   * reader takes a file of its name, and `unsearched` if it lies beyond the limit of the search. That one is not loaded.
-   */
-  readonly link: 'named' | 'implied' | 'listed' | 'other' | 'unsearched';
-}
-
-/** A file that is analysed with another one, and the fields that its `InputFile` gets. */
-export interface NeighbourFile<F> extends CandidateFile<F> {
-  readonly flags: Pick<InputFile, 'state' | 'isAmbiguous' | 'foundAs'>;
-}
-
-/** Returns false if the text of a candidate that is `listed` or `other` shows that it cannot matter. */
-export function mayBeNeighbour(file: LoadedFile): boolean {
-  const { isRead, isStray, isOutput } = glanceAt(file);
-  return isRead || isStray || isOutput;
-}
-
-type LoadedFile = Pick<InputFile, 'path' | 'text' | 'unreadable'>;
-
-/** An editor searches at every keystroke, so each text is looked into only once. */
-const glanceAt = remembered((file: LoadedFile) => ({
-  isRead: mayBeRead(file.path) && isWorthReading(file.path, file.text),
-  isStray: strayKindOf(file) !== undefined,
-  isOutput: isOutput(file.path, file.text),
-}));
-
-function mayBeRead(path: string): boolean {
-  return mayBelong(nameOf(path)) || isKubectlName(nameOf(path));
-}
 
 /** Returns the topologies that a scenario names, or a base in another folder. Their neighbours are needed too. */
 export function namedTopologies<F extends Located>(main: F, view: FileView<F>): F[] {
@@ -258,59 +195,6 @@ function ownFiles<F extends Located>(
     // In a folder with several clusters, rules and policies are read only to be accounted for.
     return file && isUnassignedPlacement(file) ? [{ ...candidate, flags: { isAmbiguous: true } }] : [];
   });
-}
-
-/** Returns those of the `others` that show the state of the cluster, or that the record must account for. */
-function foundFiles<F extends Located>(
-  main: F,
-  own: readonly CandidateFile<F>[],
-  others: readonly CandidateFile<F>[],
-  view: FileView<F>,
-): NeighbourFile<F>[] {
-  const suspects = others.flatMap((candidate) => {
-    const loaded = candidate.link === 'unsearched' ? undefined : view.loaded(candidate.file);
-    return candidate.link === 'unsearched' || (loaded && mayBeNeighbour(loaded))
-      ? { ...candidate, loaded }
-      : [];
-  });
-  if (suspects.length === 0) return [];
-  const clusters = [
-    main,
-    ...own.map(({ file }) => file).filter(({ path }) => /\.ya?ml$/i.test(path)),
-  ].flatMap((file) => view.analysed(file)?.read.clusters ?? []);
-  const folders = new Set([main, ...clusters].map(({ path }) => folderOf(path)));
-  const outputs = suspects.flatMap(({ loaded }) => (loaded && glanceAt(loaded).isOutput ? loaded : []));
-  const lists = outputs.filter(({ text }) => clusters.some((cluster) => listsStoresOf(cluster, text)));
-  // Other output of pd-ctl has no addresses, so it counts beside a list that has the cluster's.
-  const isOwnOutput = (output: (typeof outputs)[number]) =>
-    isInState(output.path) ||
-    lists.includes(output) ||
-    (lists.length > 0 && !['stores', undefined].includes(kindByName(output.path)));
-  return suspects.flatMap(({ file, link, loaded }): NeighbourFile<F>[] => {
-    const foundAs = (as: NonNullable<InputFile['foundAs']>) => [{ file, link, flags: { foundAs: as } }];
-    if (loaded === undefined) return clusters.length > 0 ? foundAs('unsearched') : [];
-    if (!folders.has(folderOf(isInState(file.path) ? folderOf(file.path) : file.path))) return [];
-    if (outputs.includes(loaded)) return clusters.length > 0 && isOwnOutput(loaded) ? foundAs('output') : [];
-    const listing = view.namesBeside(file);
-    // A plan file and the topology that it is named after are another cluster.
-    const name = nameOf(file.path);
-    const isPaired = listing.some(
-      (other) =>
-        other !== name && (planPath(name) === other || (isPlanName(name) && isNamedAfter(name, other))),
-    );
-    const analysed = glanceAt(loaded).isRead ? view.analysed(file) : undefined;
-    const isBroken = analysed?.read.kind === 'none' && analysed.parsed.problems.length > 0;
-    const isStray =
-      isBroken || (glanceAt(loaded).isStray && ['none', 'plan'].includes(analysed?.read.kind ?? 'none'));
-    const isOwnPlan = clusters.some(({ path }) => isNamedAfter(name, nameOf(path)));
-    // Without a cluster, only a topology under a wrong name is worth knowing of.
-    if (clusters.length === 0) return strayKindOf(loaded) === '.yaml' ? foundAs('stray') : [];
-    return isStray && (!isPaired || isOwnPlan) ? foundAs('stray') : [];
-  });
-}
-
-function isNamedAfter(plan: string, topology: string): boolean {
-  return /\.ya?ml$/i.test(topology) && isSameName(planPath(topology), plan.replace(/yml$/i, 'yaml'));
 }
 
 const isList = remembered(({ path, text }: ReadFile['parsed']) => isFoundList(path, text));

@@ -2,7 +2,14 @@ import { tr } from '#core/base';
 import { printRuleFile } from '#core/commands';
 import { alerts as alertRules } from '#core/index';
 import { toJson } from '#core/model';
-import { type Call, type CliCommand, type Ending, isRefusal, refuse, type UsageRefusal } from '../command';
+import {
+  type Call,
+  type CliCommand,
+  type CommandEnd,
+  isRefusal,
+  refuse,
+  type UsageRefusal,
+} from '../command';
 import { formatFlag } from '../flags';
 import { inputFlags, readInput } from '../input';
 import { printWarnings } from '../output/warnings';
@@ -41,7 +48,7 @@ export const alerts: CliCommand = {
   run,
 };
 
-async function run(call: Call): Promise<Ending | UsageRefusal> {
+async function run(call: Call): Promise<CommandEnd | UsageRefusal> {
   const { flags, language, terminal } = call;
   const input = await readInput(call);
   if (isRefusal(input)) return input;

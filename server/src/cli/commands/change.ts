@@ -3,7 +3,14 @@ import { published } from '#core/commands';
 import { change as planChange } from '#core/index';
 import { toJson } from '#core/model';
 import { changeDocument, changeSummary } from '#core/present';
-import { type Call, type CliCommand, type Ending, isRefusal, refuse, type UsageRefusal } from '../command';
+import {
+  type Call,
+  type CliCommand,
+  type CommandEnd,
+  isRefusal,
+  refuse,
+  type UsageRefusal,
+} from '../command';
 import { clusterVersionFlag, formatFlag } from '../flags';
 import { inputFlags, readOptions, readVersions } from '../input';
 import { changeText } from '../output/change-text';
@@ -51,7 +58,7 @@ export const change: CliCommand = {
   run,
 };
 
-async function run(call: Call): Promise<Ending | UsageRefusal> {
+async function run(call: Call): Promise<CommandEnd | UsageRefusal> {
   const { flags, language, terminal } = call;
   if (call.paths.length < 2) return refuse(message(needsTwoOperands));
   const options = readOptions(call);

@@ -19,7 +19,14 @@ import {
   type SettingsByPath,
   settingsAmong,
 } from '#core/workspace';
-import { type Call, type CliCommand, type Ending, isRefusal, refuse, type UsageRefusal } from '../command';
+import {
+  type Call,
+  type CliCommand,
+  type CommandEnd,
+  isRefusal,
+  refuse,
+  type UsageRefusal,
+} from '../command';
 import { isYamlName } from '../files/candidates';
 import { defaultStdinName, type InputSet, readFiles } from '../files/read';
 import {
@@ -97,7 +104,7 @@ export const check: CliCommand = {
   run,
 };
 
-async function run(call: Call): Promise<Ending | UsageRefusal> {
+async function run(call: Call): Promise<CommandEnd | UsageRefusal> {
   const { flags, terminal } = call;
   const inputOptions = readOptions(call);
   if (isRefusal(inputOptions)) return inputOptions;
@@ -178,7 +185,10 @@ function lacksContent(result: CheckResult, { files, stdinPath, hasFolder }: Inpu
   const isChecked = result.files.some(
     ({ kind, findings }) => findings.length > 0 || !['none', 'settings'].includes(kind),
   );
-  if (isChecked) return false;
+  // An overlay may delete its cluster on purpose.
+  const isOverlay = ({ path, text }: InputFile) =>
+    isKustomizeInput(path, text) && /TidbCluster|pingcap\.com/.test(text);
+  if (isChecked || files.some(isOverlay)) return false;
   const isPipe = stdinPath === defaultStdinName;
   const isRemnant = ({ path, text }: InputFile) => isYamlName(path) && /^\s*(?:<|$)/.test(text);
   return hasFolder === true || isPipe || files.some((file) => !file.companion && isRemnant(file));

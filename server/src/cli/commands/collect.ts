@@ -1,6 +1,13 @@
 import { tr } from '#core/base';
 import { answerWith, collect as collectFrom } from '#core/commands';
-import { type Call, type CliCommand, type Ending, isRefusal, refuse, type UsageRefusal } from '../command';
+import {
+  type Call,
+  type CliCommand,
+  type CommandEnd,
+  isRefusal,
+  refuse,
+  type UsageRefusal,
+} from '../command';
 import { readFiles } from '../files/read';
 import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag } from '../flags';
 import { readOptions } from '../input';
@@ -45,7 +52,7 @@ export const collect: CliCommand = {
   run,
 };
 
-async function run(call: Call): Promise<Ending | UsageRefusal> {
+async function run(call: Call): Promise<CommandEnd | UsageRefusal> {
   const { paths, flags, terminal } = call;
   const inputOptions = readOptions(call);
   if (isRefusal(inputOptions)) return inputOptions;

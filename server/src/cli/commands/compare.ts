@@ -5,7 +5,14 @@ import { type CompareResult, toJson } from '#core/model';
 import { asSentence, compareSummary, summaryMarkdown } from '#core/present';
 import { sameFolder } from '#core/workspace';
 import { comparePage } from '../../report/compare/page';
-import { type Call, type CliCommand, type Ending, isRefusal, refuse, type UsageRefusal } from '../command';
+import {
+  type Call,
+  type CliCommand,
+  type CommandEnd,
+  isRefusal,
+  refuse,
+  type UsageRefusal,
+} from '../command';
 import { filesIn } from '../files/write-new';
 import { writeFilesAndPage } from '../files/write-report';
 import {
@@ -97,7 +104,7 @@ export const compare: CliCommand = {
   run,
 };
 
-async function run(call: Call): Promise<Ending | UsageRefusal> {
+async function run(call: Call): Promise<CommandEnd | UsageRefusal> {
   const { flags, language, terminal, reportSkippedInput } = call;
   const inputOptions = readOptions(call);
   if (isRefusal(inputOptions)) return inputOptions;

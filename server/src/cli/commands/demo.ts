@@ -6,7 +6,14 @@ import { overviewFor, report } from '#core/commands';
 import { allClustersSummary } from '#core/present';
 import { type InputFile, withSlashes } from '#core/workspace';
 import { version } from '../../version';
-import { type Call, type CliCommand, type Ending, isRefusal, refuse, type UsageRefusal } from '../command';
+import {
+  type Call,
+  type CliCommand,
+  type CommandEnd,
+  isRefusal,
+  refuse,
+  type UsageRefusal,
+} from '../command';
 import { commandLine } from '../command-line';
 import { absolutePath } from '../files/location';
 import { writeReport } from '../files/write-report';
@@ -49,7 +56,7 @@ export const demo: CliCommand = {
   run,
 };
 
-async function run(call: Call): Promise<Ending | UsageRefusal> {
+async function run(call: Call): Promise<CommandEnd | UsageRefusal> {
   const { paths, flags, language, terminal, style } = call;
   const input = await readInput(call);
   if (isRefusal(input)) return input;

@@ -9,7 +9,7 @@ import { designRequest } from '../../report/design/request';
 import {
   type Call,
   type CliCommand,
-  type Ending,
+  type CommandEnd,
   type Flag,
   isRefusal,
   refuse,
@@ -133,7 +133,7 @@ export const design: CliCommand = {
   run,
 };
 
-async function run(call: Call): Promise<Ending | UsageRefusal> {
+async function run(call: Call): Promise<CommandEnd | UsageRefusal> {
   const { paths, flags, language, terminal } = call;
   const [fromPath, outputFolder] = [flags.text('from'), flags.text('output')];
   const horizon = readHorizonFlag(call);

@@ -5,7 +5,7 @@ import { describePlanKey, listPlanKeys, settingsNamed, similarPlanKeys, similarS
 import { resourceNames, toJson } from '#core/model';
 import { documentedRules, findDocumentedRule } from '#core/rules';
 import { rulePageOf } from '../../rule-pages/page-of';
-import { type Call, type CliCommand, type Ending, refuse, type UsageRefusal } from '../command';
+import { type Call, type CliCommand, type CommandEnd, refuse, type UsageRefusal } from '../command';
 import { formatFlag } from '../flags';
 import { cliMessages } from '../messages';
 import { markdownText } from '../output/markdown-text';
@@ -43,7 +43,7 @@ export const explain: CliCommand = {
   run,
 };
 
-async function run(call: Call): Promise<Ending | UsageRefusal> {
+async function run(call: Call): Promise<CommandEnd | UsageRefusal> {
   const { paths, flags, language, terminal, style } = call;
   const asJson = flags.text('format') === 'json';
   const term = pageOfTerm(paths.join(' '), call);
@@ -81,7 +81,7 @@ function pageOfTerm(term: string, { language }: Call): string | undefined {
 }
 
 /** Describes a key of the plan file. The word `plan` lists all keys. */
-function explainKey(key: string, call: Call): Ending | UsageRefusal {
+function explainKey(key: string, call: Call): CommandEnd | UsageRefusal {
   const { flags, language, terminal, style } = call;
   const help = describePlanKey(key, language);
   if (help === undefined && key !== 'plan') return explainSetting(key, call);
@@ -94,7 +94,7 @@ function explainKey(key: string, call: Call): Ending | UsageRefusal {
 const maxSettings = 6;
 
 /** Describes a setting for each server that has it, and a system variable or a field of that name. */
-function explainSetting(key: string, { flags, language, terminal, style }: Call): Ending | UsageRefusal {
+function explainSetting(key: string, { flags, language, terminal, style }: Call): CommandEnd | UsageRefusal {
   const settings = settingsNamed(key);
   const others = [variableNamed(key, newestLts) ?? [], fieldsNamed(key)].flat();
   // A word such as `memory` ends several keys of the plan file, which are the likelier meaning.

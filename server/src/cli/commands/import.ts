@@ -3,7 +3,14 @@ import { updateImport } from '#core/commands';
 import { importFiles } from '#core/generate';
 import { dateOrders } from '#core/input';
 import { importSummary } from '#core/present';
-import { type Call, type CliCommand, type Ending, isRefusal, refuse, type UsageRefusal } from '../command';
+import {
+  type Call,
+  type CliCommand,
+  type CommandEnd,
+  isRefusal,
+  refuse,
+  type UsageRefusal,
+} from '../command';
 import { readNamedFiles } from '../files/read-named';
 import { pathIn } from '../files/spelling';
 import { readFolder, writeFolder } from '../files/update-folder';
@@ -83,7 +90,7 @@ export const importCluster: CliCommand = {
   run,
 };
 
-async function run(call: Call): Promise<Ending | UsageRefusal> {
+async function run(call: Call): Promise<CommandEnd | UsageRefusal> {
   const { paths, flags, language, terminal } = call;
   const today = readTodayFlag(call) ?? terminal.today();
   if (isRefusal(today)) return today;

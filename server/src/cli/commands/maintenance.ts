@@ -1,7 +1,14 @@
 import { message, render, tr } from '#core/base';
 import { maintenance as planMaintenance } from '#core/index';
 import { maintenanceSummary } from '#core/present';
-import { type Call, type CliCommand, type Ending, isRefusal, refuse, type UsageRefusal } from '../command';
+import {
+  type Call,
+  type CliCommand,
+  type CommandEnd,
+  isRefusal,
+  refuse,
+  type UsageRefusal,
+} from '../command';
 import { formatFlag } from '../flags';
 import { inputFlags, readInput } from '../input';
 import { pdFlags } from '../live/flags';
@@ -64,7 +71,7 @@ export const maintenance: CliCommand = {
   run,
 };
 
-async function run(call: Call): Promise<Ending | UsageRefusal> {
+async function run(call: Call): Promise<CommandEnd | UsageRefusal> {
   const { flags, language } = call;
   const forMs = readDurationFlag(call, 'for');
   if (isRefusal(forMs)) return forMs;

@@ -1,7 +1,14 @@
 import { tr } from '#core/base';
 import { network as networkAnswer } from '#core/index';
 import { networkSummary } from '#core/present';
-import { type Call, type CliCommand, type Ending, isRefusal, refuse, type UsageRefusal } from '../command';
+import {
+  type Call,
+  type CliCommand,
+  type CommandEnd,
+  isRefusal,
+  refuse,
+  type UsageRefusal,
+} from '../command';
 import { formatFlag } from '../flags';
 import { inputFlags, readInput } from '../input';
 import { printAnswer } from '../output/print-answer';
@@ -46,7 +53,7 @@ export const network: CliCommand = {
   run,
 };
 
-async function run(call: Call): Promise<Ending | UsageRefusal> {
+async function run(call: Call): Promise<CommandEnd | UsageRefusal> {
   const { flags } = call;
   const input = await readInput(call);
   if (isRefusal(input)) return input;

@@ -13,7 +13,7 @@ import { poolLines } from '#core/present';
 import {
   type Call,
   type CliCommand,
-  type Ending,
+  type CommandEnd,
   type Flag,
   type FlagValues,
   isRefusal,
@@ -108,7 +108,7 @@ export const newCluster: CliCommand = {
   run,
 };
 
-async function run({ paths, flags, language, terminal }: Call): Promise<Ending | UsageRefusal> {
+async function run({ paths, flags, language, terminal }: Call): Promise<CommandEnd | UsageRefusal> {
   const [path] = paths;
   if (path !== undefined) return refuse(message(cliMessages.newWithPath, { path }));
   const output = flags.text('output') ?? '-';

@@ -4,7 +4,14 @@ import { overviewFor } from '#core/commands';
 import { toJson } from '#core/model';
 import { allClustersSummary, oneClusterSummary, summaryMarkdown } from '#core/present';
 import { withSlashes } from '#core/workspace';
-import { type Call, type CliCommand, type Ending, isRefusal, refuse, type UsageRefusal } from '../command';
+import {
+  type Call,
+  type CliCommand,
+  type CommandEnd,
+  isRefusal,
+  refuse,
+  type UsageRefusal,
+} from '../command';
 import { allFlag, clusterFlag, formatFlag, htmlFlag } from '../flags';
 import { worstMark } from '../gate';
 import { overridingFlags, readInput } from '../input';
@@ -39,7 +46,7 @@ export const overview: CliCommand = {
   run,
 };
 
-async function run(call: Call): Promise<Ending | UsageRefusal> {
+async function run(call: Call): Promise<CommandEnd | UsageRefusal> {
   const { flags, language, terminal } = call;
   const paths = call.paths.length > 0 ? call.paths : ['.'];
   const skipped: Message[] = [];

@@ -7,13 +7,20 @@ import { markOf, type SimulateResult } from '#core/model';
 import { simulateSummary } from '#core/present';
 import { failureWords } from '#core/simulator';
 import { version } from '../../version';
-import { type Call, type CliCommand, type Ending, isRefusal, refuse, type UsageRefusal } from '../command';
+import {
+  type Call,
+  type CliCommand,
+  type CommandEnd,
+  isRefusal,
+  refuse,
+  type UsageRefusal,
+} from '../command';
 import { commandLine } from '../command-line';
 import { absolutePath } from '../files/location';
 import type { InputSet } from '../files/read';
 import { writeReport } from '../files/write-report';
 import { allFlag, formatFlag, htmlFlag } from '../flags';
-import { type Input, inputFlags, readInput } from '../input';
+import { type CallInput, inputFlags, readInput } from '../input';
 import { reportTitle, reportWrittenMessage } from '../output/messages';
 import { AnswerPrinter, inputFlagsOf } from '../output/print-answer';
 import { regionSections } from '../output/region-sections';
@@ -124,7 +131,7 @@ function timeFlag(name: string, about: Template) {
   return { name, type: 'text', placeholder: 'TIME', about } as const;
 }
 
-async function run(call: Call): Promise<Ending | UsageRefusal> {
+async function run(call: Call): Promise<CommandEnd | UsageRefusal> {
   const { flags } = call;
   const scenario = flags.text('scenario');
   const paths = scenario === undefined ? call.paths : [...call.paths, scenario];
@@ -166,7 +173,7 @@ async function run(call: Call): Promise<Ending | UsageRefusal> {
  */
 function runSimulation(
   call: Call,
-  input: Input,
+  input: CallInput,
   times: TimeFlagsMs,
   printer: AnswerPrinter<SimulateResult>,
 ): Outcome<SimulateResult> | UsageRefusal {
@@ -233,7 +240,7 @@ function scenariosOf(
  */
 async function writeSimulationReport(
   { paths, flags, language, terminal, style }: Call,
-  { files, options: inputOptions }: Input,
+  { files, options: inputOptions }: CallInput,
   result: SimulateResult,
   htmlPath: string,
 ): Promise<UsageRefusal | undefined> {

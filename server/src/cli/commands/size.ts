@@ -11,7 +11,14 @@ import type { SizeResult } from '#core/model';
 import { chosenRemedy, remedyKinds } from '#core/model';
 import { sizeSummary } from '#core/present';
 import { purchaseRequest } from '../../report/purchase-request';
-import { type Call, type CliCommand, type Ending, isRefusal, refuse, type UsageRefusal } from '../command';
+import {
+  type Call,
+  type CliCommand,
+  type CommandEnd,
+  isRefusal,
+  refuse,
+  type UsageRefusal,
+} from '../command';
 import { readFiles } from '../files/read';
 import { allFlag, clusterFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
 import { readInput, whole } from '../input';
@@ -101,7 +108,7 @@ export const size: CliCommand = {
   run,
 };
 
-async function run(call: Call): Promise<Ending | UsageRefusal> {
+async function run(call: Call): Promise<CommandEnd | UsageRefusal> {
   const { flags, language, terminal } = call;
   const horizon = readHorizonFlag(call);
   if (isRefusal(horizon)) return horizon;

@@ -1,7 +1,14 @@
 import { render, tr } from '#core/base';
 import { why as answerWhy } from '#core/index';
 import { whySummary } from '#core/present';
-import { type Call, type CliCommand, type Ending, isRefusal, refuse, type UsageRefusal } from '../command';
+import {
+  type Call,
+  type CliCommand,
+  type CommandEnd,
+  isRefusal,
+  refuse,
+  type UsageRefusal,
+} from '../command';
 import { allFlag, formatFlag } from '../flags';
 import { inputFlags, readInput } from '../input';
 import { pdFlags } from '../live/flags';
@@ -78,7 +85,7 @@ export const why: CliCommand = {
   run,
 };
 
-async function run(call: Call): Promise<Ending | UsageRefusal> {
+async function run(call: Call): Promise<CommandEnd | UsageRefusal> {
   const { flags, language } = call;
   const input = await readInput(call);
   if (isRefusal(input)) return input;

@@ -62,7 +62,7 @@ export interface InputSet {
 /** The name of standard input if `--stdin-filename` is not given. */
 export const defaultStdinName = '<stdin>';
 
-export interface ReadOptions {
+export interface ReadFilesOptions {
   /** The folder of the saved state, in place of the one beside each cluster. With false, no saved state is read. */
   readonly state?: string | false | undefined;
   /** The file whose content standard input has. Its related files are read from the disk. */
@@ -76,7 +76,7 @@ export interface ReadOptions {
 export async function readFiles(
   paths: readonly string[],
   terminal: Terminal,
-  { state, stdinFilename }: ReadOptions = {},
+  { state, stdinFilename }: ReadFilesOptions = {},
 ): Promise<InputSet> {
   const named = state === undefined ? await stateFoldersAmong(paths, terminal) : [];
   const folder = named.length === 1 ? named[0] : state;

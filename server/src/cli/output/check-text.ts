@@ -121,7 +121,9 @@ function emptyFileNotes(
   texts: ReadonlyMap<string, string>,
   language: Language,
 ): readonly string[] {
-  const empty = files.filter(({ path }) => texts.has(path) && isEmptyYaml(texts.get(path) ?? ''));
+  const empty = files.filter(
+    ({ path, findings }) => findings.length === 0 && texts.has(path) && isEmptyYaml(texts.get(path) ?? ''),
+  );
   return empty
     .slice(0, maxListedItems)
     .map(({ path }) => render(message(outputMessages.emptyFile, { path: sanitizeLine(path) }), language));

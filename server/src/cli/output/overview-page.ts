@@ -10,7 +10,7 @@ import type { Call } from '../command';
 import { commandLine } from '../command-line';
 import { absolutePath } from '../files/location';
 import { writeReport } from '../files/write-report';
-import type { Input } from '../input';
+import type { CallInput } from '../input';
 import { ProgressLine } from '../progress';
 import { reportTitle, reportWrittenMessage } from './messages';
 import { inputFlagsOf } from './print-answer';
@@ -18,7 +18,7 @@ import { inputFlagsOf } from './print-answer';
 /** Writes the page if `--html` asks for one, and names it on standard error. Returns an error message on failure. */
 export async function writeOverviewPage(
   overview: OverviewResult,
-  { files, options: { cluster: _, ...options } }: Input,
+  { files, options: { cluster: _, ...options } }: CallInput,
   { paths, flags, language, terminal, style }: Call,
 ): Promise<Message | undefined> {
   const path = flags.text('html');

@@ -59,8 +59,9 @@ export function readPlan(parsed: ParsedFile): ParsedPlan {
   );
   const typeFindings = checkMachineTypes(root);
   const typeErrors = typeFindings.filter(({ severity }) => severity === 'error');
+  const placedFindings = withRightPlaces(root, valueFindings);
   const unread = unreadValues(parsed, [
-    ...valueFindings,
+    ...placedFindings,
     ...typeErrors,
     ...formulaFindings,
     ...eventFindings,
@@ -106,7 +107,7 @@ export function readPlan(parsed: ParsedFile): ParsedPlan {
       parsed.directives.some(({ name, value }) => name === 'deployed' && value === 'no') || undefined,
   });
   const findings = [
-    ...withRightPlaces(root, valueFindings),
+    ...placedFindings,
     ...typeFindings,
     ...eventFindings,
     ...checkStatements(plan, planCodes),

@@ -80,6 +80,11 @@ export const firstErrorId = 'first-error';
 /** The id of the remarks on a file or an object that may be the cluster's, and is not used. */
 export const strayId = 'unused-file';
 
+/** Returns true for the remark which says that such a file gives the headline. */
+export function isStrayReason({ id, part }: Pick<Remark, 'id' | 'part'>): boolean {
+  return id === strayId && part === 'reason';
+}
+
 /** The id of the remarks which say that an answer counts nodes that do not run yet. They are among `warnings` too. */
 export const plannedId = 'planned-nodes';
 

@@ -7,7 +7,7 @@ import { calledAs, partName } from '../../../model/results/names';
 import { hasUnreadFile } from '../../../model/results/outcome';
 import type { SurviveResult } from '../../../model/results/results';
 import { recoveryOf } from '../../../model/results/state';
-import { remarksOf } from '../../../model/results/statements/remark';
+import { isStrayReason, remarksOf } from '../../../model/results/statements/remark';
 import type { Statement } from '../../summary';
 import {
   commandForSameCluster,
@@ -162,6 +162,7 @@ function stateStatements(result: SurviveResult, options: SummaryOptions): Statem
   ];
   switch (decidedBy) {
     case 'files':
+      if (remarksOf(result.outcome).some(isStrayReason)) return [];
       if (hasUnreadFile(result)) return said('unread', ofState.unread, ofState.saveAgain);
       return status === 'failed' ? said('undeployable', ofState.undeployable) : [];
     case 'patches':
