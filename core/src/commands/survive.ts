@@ -63,9 +63,17 @@ function surviveOpened(
       : withMeasuredQps(surviveDescribed(described, options), described, options);
   const { safety: own } = judged.ok ? judged.result : {};
   const unsettled = own ? unsettledFiles(own, opened, files, options) : [];
+  const doubt = own && doubtAbout(own, opened, unsettled, options);
   const answer = answerOn(workspace, cluster, options.language, () => judged, {
     // A gate keeps its ✓ if the loss is safe however a doubt turns out.
-    ...(own?.answer === 'safe' && options.require !== undefined && { unread: unsettled }),
+    ...(own?.answer === 'safe' &&
+      options.require !== undefined &&
+      !doubt && {
+        unread: [],
+        ignored: ignoredValues(cluster, workspace).map((value) =>
+          value.key === 'workload.zone' ? { use: 'doubted', ...value } : value,
+        ),
+      }),
     further: isAboutLinks(options) ? ['waits'] : [],
   });
   if (!answer.ok || own === undefined) return answer;
@@ -74,10 +82,9 @@ function surviveOpened(
     own.answer === 'safe' &&
     options.require !== undefined &&
     isWorse(markOf(answer.result, 'files') ?? 'ok', 'warning');
-  const doubt =
-    doubtAbout(own, opened, unsettled, options) ?? (isDoubted ? message(messages.faultyFiles) : undefined);
-  if (doubt === undefined) return answer;
-  const safety = rendered<Safety>(withDoubt(own, doubt), options.language);
+  const cause = doubt ?? (isDoubted ? message(messages.faultyFiles) : undefined);
+  if (cause === undefined) return answer;
+  const safety = rendered<Safety>(withDoubt(own, cause), options.language);
   return { ok: true, result: withFields(answer.result, { safety }) };
 }
 

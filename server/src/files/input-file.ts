@@ -40,14 +40,19 @@ export function isSavedOutput(path: string): boolean {
 
 /**
  * Converts a related file, such as the plan beside a topology, into an input file. An unreadable one is kept with its
- * error, because ignoring it would give a wrong answer. Only a folder or a huge file of an unknown name is left out.
+ * error, because ignoring it would give a wrong answer. Only a folder, a dead link or a huge file of an unknown name is
+ * left out.
  */
 export function toRelatedFile(path: string, read: FileRead | undefined): InputFile | undefined {
   if (read === undefined) return undefined;
   if ('text' in read) return { path, ...read };
   const isOwn =
     isPlanName(path) || isSavedOutput(path) || isHistoryName(path) || kindByName(path) === 'regions';
-  if (!isOwn && (read.bytes !== undefined || read.unreadable === 'EISDIR')) return undefined;
+  const isDeadLink = ['ENOENT', 'ELOOP', 'ENOTDIR'].includes(read.unreadable);
+  const isHarmless = isDeadLink
+    ? !/rule|polic|placement|store/i.test(nameOf(path))
+    : read.unreadable === 'EISDIR';
+  if (!isOwn && (read.bytes !== undefined || isHarmless)) return undefined;
   return { path, text: '', unreadable: whyUnreadable(path, read, maxBytesOf(path)) };
 }
 

@@ -85,7 +85,7 @@ describe('what must not be read beside a topology', () => {
   const run = (command: string) => desk.run(command.split(' '), { humbly: true });
 
   for (const [command, answer] of [
-    ['check w', /No findings in 1 file/],
+    ['check w', /^Not all files could be read/],
     ['size w --all', /w\/a\/topology\.yaml/],
     ['survive w', /Survives the loss of any one zone/],
     ['simulate w --fail zone=z1 --until 1min', /survives the loss of zone z1/],

@@ -83,7 +83,7 @@ describe('commands on pasted output', () => {
     ['check notes.txt --format json', 0, /"notUnderstood": \[\s*"notes\.txt"/],
     ['check own/topology.yaml cut.txt --fail-on never', 0, /in 1 file\n.*cut\.txt was not understood/s],
     ['check job.yaml cron.json', 0, /job\.yaml was not understood.\ncron\.json was not/],
-    ['check folder', 0, /^Nothing was checked/],
+    ['check folder', 2, /^Nothing was checked/],
   ];
   for (const [line, code, says] of cases) {
     it(`${line}: exit ${code}`, () => {

@@ -74,7 +74,8 @@ export function withOutputs(
   return { files: [...filesWithNodes, ...derived], origins };
 }
 
-function hasStores({ dumps = [] }: Inventory): boolean {
+/** Returns true for the output of a command that lists stores. */
+export function hasStores({ dumps = [] }: Inventory): boolean {
   return dumps.some(({ kind }) => kind === 'stores');
 }
 

@@ -26,7 +26,8 @@ import { kubectlOutputOf } from '../../workspace/kubectl/output';
 import { resolvePath } from '../../workspace/paths';
 import { planPath } from '../../workspace/plans';
 import { withSaveAdvice } from '../../workspace/record/kubectl-lists';
-import { pastedDumpPath, pastedOf, withOutputs } from './beside-topology';
+import { isInState } from '../../workspace/tree/saved-state';
+import { hasStores, pastedDumpPath, pastedOf, withOutputs } from './beside-topology';
 import { asGiven, type CommandInput, type InputTopic, withMoreWarnings } from './command-input';
 import { type FileOrigin, withOrigins } from './origins';
 import { columnGaps, gapsBesideTopology } from './paste-gaps';
@@ -218,9 +219,14 @@ function besideTopology(
   // Output may have been saved under the name of a YAML file. But a Git hook gives `check` YAML that only quotes some.
   const isCandidate = ({ path, text }: InputFile) =>
     /\.ya?ml$/i.test(path) ? !isCheck && !/^[\w"]+:/m.test(text) : !/\.sql$|(?:^|\/)readme[^/]*$/i.test(path);
-  const outputs = files
+  const all = files
     .filter((file) => file.foundAs === 'output' || (isNamedByUser(file) && isCandidate(file)))
     .flatMap((file) => pastedIn(file) ?? []);
+  // Who names a list of stores means that one, and not an earlier or a later one beside the topology.
+  const namesStores = all.some(({ file, parts }) => !file.foundAs && parts.some(hasStores));
+  const outputs = all.filter(
+    ({ file, parts }) => !(namesStores && file.foundAs && !isInState(file.path) && parts.some(hasStores)),
+  );
   if (outputs.length === 0) return asGiven(files);
   // The import says where a truncated output breaks off. The record of the files says it for that of kubectl.
   const truncated = isCheck

@@ -26,6 +26,7 @@ const messages = {
   empty: tr('{path} is empty. The command that wrote it may have failed.'),
   page: tr('{path} holds a web page, such as the error page of a failed download.'),
   broken: tr('{path} looks like a file of this cluster, but breaks off or has a syntax error.'),
+  locked: tr('{why}.'),
   restore: tr('Restore {path}, or move it out of the folder.'),
   unsearched: tr(
     'The folder of {topology} has too many files or subfolders, so the search for its rules and policies ended before {path}.',
@@ -137,7 +138,7 @@ function entriesOf({ file, kind }: Stray, cluster: Cluster, workspace: Workspace
         ];
   const isPage = /^\s*<[!?a-z]/i.test(parsed.text);
   const cause = isPage ? messages.page : /\S/.test(parsed.text) ? messages.broken : messages.empty;
-  const reason = unreadable ?? message(cause, { path });
+  const reason = unreadable ? message(messages.locked, { why: unreadable }) : message(cause, { path });
   return [{ ...leftOut(path, reason, message(messages.restore, { path })), use: 'not-understood' }];
 }
 

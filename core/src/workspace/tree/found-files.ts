@@ -59,7 +59,7 @@ export function foundFiles<F extends Located>(
     const foundAs = (as: NonNullable<InputFile['foundAs']>) => [{ file, link, flags: { foundAs: as } }];
     if (loaded === undefined) return clusters.length > 0 ? foundAs('unsearched') : [];
     if (!folders.has(folderOf(isInState(file.path) ? folderOf(file.path) : file.path))) return [];
-    if (outputs.includes(loaded)) return clusters.length > 0 && isOwnOutput(loaded) ? foundAs('output') : [];
+    if (outputs.includes(loaded) && clusters.length > 0 && isOwnOutput(loaded)) return foundAs('output');
     const listing = view.namesBeside(file);
     // A plan file and the topology that it is named after are another cluster.
     const name = nameOf(file.path);

@@ -17,7 +17,9 @@ export function roleInState(
   listing: readonly string[] = [],
 ): 'dump' | 'history' | 'output' | undefined {
   if (name === nameOf(historyPath)) return 'history';
-  if (/^[^.].*\.json\/?$/i.test(name) || isKubectlName(name)) return 'dump';
+  // A folder with the name of a dump counts, so that the user learns that it cannot be read.
+  if (name.endsWith('.json/')) return kindByName(name.slice(0, -1)) && 'dump';
+  if (/^[^.].*\.json$/i.test(name) || isKubectlName(name)) return 'dump';
   return /\.log$/i.test(name) || mayMatter(name, listing) ? 'output' : undefined;
 }
 

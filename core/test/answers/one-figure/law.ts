@@ -205,7 +205,11 @@ function milderWholes(losses: readonly FailureResult[]): string[] {
         : []),
       ...part.breaches.flatMap(({ what, status, reason }) => {
         const isMilder = whole.breaches.every((other) => isWorse(status, other.status));
-        const isExplained = what === 'repair' || /rebuil|repair|all nodes up|application uses/i.test(reason);
+        // A link carries nothing once the site at one of its ends is lost.
+        const isExplained =
+          what === 'repair' ||
+          what === 'links' ||
+          /rebuil|repair|all nodes up|application uses/i.test(reason);
         return isMilder && status !== 'unknown' && !isExplained
           ? `losing ${whole.domains} is milder than losing ${path}, where ${reason}`
           : [];

@@ -52,7 +52,7 @@ const rows: Record<string, Row> = {
   'an unknown end of a link with a bandwidth': {
     text: withLinks({ ...line, between: ['east', 'wset'] }),
     says: /no site “wset”\..*(?:Did you mean|“wset” to) “west”/s,
-    doubted: [...ofWaits, 'change'],
+    doubted: [...ofWaits, 'change', 'survive', 'maintenance'],
     finding: ['plan/unknown-site', 'west'],
   },
   'both ends in one name': {
@@ -64,7 +64,7 @@ const rows: Record<string, Row> = {
   'a repeated link': {
     text: withLinks({ between: ['west', 'east'], roundTrip: '1 ms' }, { ...line }),
     says: /earlier entry already describes the link between east and west/,
-    doubted: [...ofWaits, 'change'],
+    doubted: [...ofWaits, 'change', 'survive', 'maintenance'],
     finding: ['plan/idle-link', ''],
   },
   'a slip in the level to survive': {
@@ -163,6 +163,7 @@ describe('an ignored value of a plan file', () => {
     const loaded = (zone?: string) =>
       stringify({
         ...plan,
+        network: undefined,
         workload: { ...withoutQueries, qps: 40_000, zone },
         observed: { ...plan.observed, qps: 40_000, tidbCpu: '42 %', tikvCpu: '5 %' },
       });

@@ -32,8 +32,8 @@ describe('compare, if a setting changes the space of a byte', () => {
   // Compression leaves 40 % of the data, so without it the data takes 2.5 times the space.
   // biome-ignore format: One row a line is easier to check.
   const rows = [
-    ['data: 200 GB, qps: 1k, growth: 10 %', noCompression, 'ok', /2\.5 times the disk space, because of bottommost-level-compression\.$/m],
-    ['data: 900 GB, qps: 1k', staticLevels, 'ok', /because of dynamic-level-bytes\. That factor reaches/],
+    ['data: 200 GB, qps: 1k, growth: 10 %', noCompression, 'warning', /2\.5 times the disk space, because of bottommost-level-compression\.$/m],
+    ['data: 900 GB, qps: 1k', staticLevels, 'warning', /because of dynamic-level-bytes\. That factor reaches/],
     ['sizeOnDisk: 600 GB, qps: 1k', noCompression, 'warning', /600 GB on disk would become about 1\.5 TB/],
   ] as const;
   for (const [workload, tikv, status, note] of rows)

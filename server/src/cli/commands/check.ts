@@ -13,6 +13,7 @@ import { adviceForUnreadableFile, isKubectlOutput, isNamedAfterServer, isSetting
 import { atLeast, type CheckResult, type FindingResult } from '#core/model';
 import {
   type InputFile,
+  isFoundList,
   isKustomizeInput,
   isPlacementName,
   nearestSetting,
@@ -202,12 +203,7 @@ function withOwnPlacement(input: InputSet): InputSet {
     const { companion, ...found } = file;
     const { path, text, state, foundAs, isAmbiguous } = file;
     const isOwn =
-      companion &&
-      !state &&
-      !foundAs &&
-      !isAmbiguous &&
-      isPlacementName(path) &&
-      !isKubectlOutput(path, text);
+      companion && !state && !foundAs && !isAmbiguous && isPlacementName(path) && !isFoundList(path, text);
     return isOwn ? { ...found, inFolder: true } : file;
   });
   return { ...input, files };

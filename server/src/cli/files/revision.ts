@@ -25,10 +25,10 @@ export interface RevisionOperand {
 
 /**
  * Splits `REVISION:PATH`, or returns undefined for any other operand. A single letter before the colon is a Windows
- * drive, not a revision. A revision must not begin with `-`, which git would read as an option.
+ * drive, not a revision, and neither is the scheme of a URL. A revision must not begin with `-`, which git would read as an option.
  */
 export function parseRevisionOperand(operand: string): RevisionOperand | undefined {
-  const [, revision, path] = /^([^-:][^:]+|@):(.*)$/.exec(operand) ?? [];
+  const [, revision, path] = /^([^-:][^:]+|@):(?!\/\/)(.*)$/.exec(operand) ?? [];
   return revision === undefined || path === undefined ? undefined : { revision, path };
 }
 

@@ -150,13 +150,13 @@ describe('a tree of files', () => {
       0,
       /^(?!.*empty).* in 1 file\n/s,
     ],
-    ['has a result without any cluster', unrelated, 'check . --format json', 0, /"files": \[\]/],
+    ['has a result without any cluster', unrelated, 'check . --format json', 2, /"files": \[\]/],
     ['blames no other YAML', { ...unrelated, 'kustomization.yaml': '' }, 'survive .', 2, /None of the files/],
     [
       'says how to render Helm values',
       { 'values.yaml': 'pd:\n  replicas: 3\ntikv:\n' },
       'check .',
-      0,
+      2,
       /helm template/,
     ],
     [

@@ -31,9 +31,12 @@ describe('the day on which a plan file is judged', () => {
     'why . --fail zone=z1',
     'change . .',
   ])
-    it(`does not follow the clock in \`${line}\`, which names it`, async () => {
+    it(`keeps the exit code of \`${line}\`, which names it`, async () => {
       const [first, last] = [await run(line, asOf), await run(line, '2030-01-01')];
-      assert.deepEqual([last.code, last.out], [first.code, first.out]);
+      assert.equal(last.code, first.code);
+      // Findings judge the figures, and every answer the amounts that are expected today.
+      const isCheck = line.startsWith('check');
+      assert.equal(last.out, isCheck ? first.out : (await run(`${line} --today 2030-01-01`, asOf)).out);
       assert.match(first.out, /figures .*(?:of|from) 2 February 2026/);
       assert.match(
         (await run(`${line} --today ${later}`)).out,

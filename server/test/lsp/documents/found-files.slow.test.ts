@@ -130,11 +130,12 @@ describe('the files of a cluster', () => {
     assert.match((await run('change HEAD:main.yaml main.yaml')).out, /nothing to do/);
   });
 
-  it('are found in a large repository with few reads', async () => {
+  it('are found in a large repository within the limit of 1,000 files', async () => {
     const unrelated = Array.from({ length: 3000 }, (_, at) => [`app${at % 300}/${at}.json`, '{}']);
     const files = { ...withTiup, ...Object.fromEntries(unrelated), 'sql/policies.sql': policy };
     const { report, asked } = await inEditor(files, 'main.yaml');
     assert.match(report, /mars/);
-    assert.ok(asked.length < 250, `${asked.length} reads`);
+    assert.match(report, /too many files or subfolders/);
+    assert.ok(asked.length < 1100, `${asked.length} reads`);
   });
 });
