@@ -36,7 +36,7 @@ const rows: readonly (readonly [string, InputFile, 'answers' | 'warns' | 'refuse
   ],
   ['SQL under the name of the plan', plan('SELECT 1;\n'), 'warns', /plan\.yaml is not used/],
   ['bytes under the name of the plan', plan('\0\u0001\0\n'), 'warns', /plan\.yaml is not used/],
-  ['an empty plan', plan(' \n'), 'answers', /^$/],
+  ['an empty plan', plan(' \n'), 'answers', /plan\.yaml is empty/],
   [
     'the plan of another cluster',
     { path: 'other.plan.yaml', text: 'version: v8.5.0\n- [\n' },

@@ -176,7 +176,7 @@ function relatedFileChanged(session: Session, neighbour: NeighbourDocument): voi
 }
 
 function folderListed(session: Session, { folder }: ServerEvent & { kind: 'folder-listed' }): void {
-  session.documents.loadAfterListing(folder);
+  for (const { uri } of session.documents.loadAfterListing(folder)) reanalyse(session, uri);
   updateWatchers(session);
 }
 

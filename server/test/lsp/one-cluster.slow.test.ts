@@ -174,13 +174,13 @@ ${spec}`;
 });
 
 describe('language server: a folder of many manifests', () => {
-  it('is read up to a number of files, and the log says so', async () => {
+  it('is read up to a number of files, and a finding says so', async () => {
     const names = Array.from({ length: maxRelatedFiles + 2 }, (_, index) => at(`f${index + 1000}.yaml`));
     const files = new Map(names.map((name) => [name, 'kind: Service\n']));
     const client = await LanguageClient.ready({ files });
-    client.openAt(at('stores.yaml'), group('TiKVGroup', 'kv', 3, '1Ti'));
-    await client.until(() => (client.logged.length > 0 ? true : undefined));
-    assert.match(client.logged.join(), /2 of them are not read/);
+    const uri = client.openAt(at('a.yaml'), `${base}---\n${group('TiKVGroup', 'kv', 3, '1Ti')}`);
+    const says = ({ message }: { message: unknown }) => /too many files or subfolders/.test(String(message));
+    await client.until(() => client.published.find((one) => one.uri === uri && one.diagnostics.some(says)));
     await client.stop();
   });
 

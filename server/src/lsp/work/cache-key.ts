@@ -46,11 +46,17 @@ const cachedKeyOf = remembered((value: object) => keyOf(value));
 /** A keystroke leaves most maps of a file the same objects, and a cluster points to each from several places. */
 const keyOfMap = remembered((map: object) => keyOf(contentOf(map)));
 
+let tableCount = 0;
+
+/** A table of Regions has megabytes, and stays the same object while its file is unchanged. So its identity is its key. */
+const keyOfTable = remembered((_: object) => `table ${++tableCount}`);
+
 /** Writes a value without its places. `JSON.stringify` with a replacer takes several times as long on a large cluster. */
 function keyOf(value: unknown): string {
   // The length marks the end of a text, so that nothing needs to be escaped.
   if (typeof value === 'string') return `${value.length}"${value}`;
   if (typeof value !== 'object' || value === null) return typeof value === 'function' ? '' : String(value);
+  if ('ids' in value && ArrayBuffer.isView(value.ids)) return keyOfTable(value);
   if (Array.isArray(value)) return `[${value.map(keyOf).join()}]`;
   if ('pairs' in value && 'block' in value) return keyOfMap(value);
   const content = contentOf(value);

@@ -36,7 +36,8 @@ describe('the day on which a plan file is judged', () => {
       assert.equal(last.code, first.code);
       // Findings judge the figures, and every answer the amounts that are expected today.
       const isCheck = line.startsWith('check');
-      assert.equal(last.out, isCheck ? first.out : (await run(`${line} --today 2030-01-01`, asOf)).out);
+      const wanted = isCheck ? first : await run(`${line} --today 2030-01-01`, asOf);
+      assert.equal(last.out, wanted.out.replaceAll(' --today 2030-01-01', ''));
       assert.match(first.out, /figures .*(?:of|from) 2 February 2026/);
       assert.match(
         (await run(`${line} --today ${later}`)).out,
