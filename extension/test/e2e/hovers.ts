@@ -26,6 +26,9 @@ export async function hovers(workbench: Workbench, editor: Editor, tally: Tally)
       await workbench.goTo(11, 10);
       await workbench.followHover('Fix it');
       await page.locator('.view-line', { hasText: 'replication.location-labels:' }).waitFor();
+      // The simulation follows the fix, although its report is closed.
+      await workbench.lenses(/probably survives/);
+      await workbench.runCommand('Regionwise: Clear Simulation');
     },
   );
 

@@ -73,9 +73,11 @@ const straysIn = remembered((files: readonly AnalysedFile[]) => {
 
 function isBrokenManifest({ parsed, read }: AnalysedFile): boolean {
   const hasError = parsed.problems.some(({ code }) => !/^yaml\/(?:template|too-large)$/.test(code));
-  return (
-    read.kind === 'none' && hasError && /^apiVersion:\s*["']?(?:core\.)?pingcap\.com\//m.test(parsed.text)
-  );
+  // TiDB Operator has other kinds too, such as DMCluster and Backup.
+  const isOtherKind =
+    /^kind:/m.test(parsed.text) && !/^kind:\s*["']?(?:(?:Tidb)?Cluster|\w+Group)\b/m.test(parsed.text);
+  const isOperators = /^apiVersion:\s*["']?(?:core\.)?pingcap\.com\//m.test(parsed.text);
+  return read.kind === 'none' && hasError && isOperators && !isOtherKind;
 }
 
 /** Says of a topology or a manifest that its name hides it, if its folder has no other cluster. */

@@ -96,7 +96,7 @@ describe('import of bad input', () => {
       return { body: own };
     });
     assert.equal(code, 0, err);
-    assert.match(out, /survive prod\/topology.yaml --state prod\/state/);
+    assert.match(out, /survive prod\/topology.yaml$/m);
     const saved = await run('import saved/1 saved/2 saved/3 saved/4 --output prod2 --format json');
     assert.equal(saved.code, 0, saved.err);
     assert.doesNotMatch([out, err, saved.out, saved.err, written()].join(), /hunter2/);

@@ -142,6 +142,17 @@ describe('a Kubernetes object beside a manifest', () => {
       [object('PodDisruptionBudget', selector('shop'), 'web'), false, false],
       [object('ServiceMonitor', selector('shop')), false, false],
     ];
+  for (const [kind, isNamed] of [
+    ['TidbCluster', true],
+    ['DMCluster', false],
+  ] as const)
+    it(`a ${kind} with a syntax error is named: ${isNamed}`, () => {
+      const broken = `<<<<<<< HEAD\napiVersion: pingcap.com/v1alpha1\nkind: ${kind}\n=======\n>>>>>>> other\n`;
+      const { out } = withDesk({ 'tc.yaml': manifest, 'extra.yaml': broken }, (desk) =>
+        ask(desk, 'survive PATH', 'tc.yaml'),
+      );
+      assert.equal(/extra\.yaml/.test(out), isNamed, out);
+    });
   for (const [text, ...wanted] of rows)
     it(`${text.replace(/\s+/g, ' ').slice(27)}is named: ${wanted}`, () => {
       const layouts = [{ 'tc.yaml': manifest, 'extra.yaml': text }, { 'tc.yaml': `${manifest}---\n${text}` }];

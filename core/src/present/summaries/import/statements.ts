@@ -151,12 +151,8 @@ function nextStep(result: ImportResult): Statement {
   if (changes && (history?.limit !== undefined || !history))
     return action('size', messages.order, `regionwise size ${folderOf(result)}`);
   // The first file is the topology, unless only tables were imported. Then it is a plan.
-  if (!mainFile.endsWith('.plan.yaml')) {
-    // The dump of the Regions is read only with `--state`.
-    const state = files.find((path) => /state[\\/]region\.json$/.test(path))?.replace(/.region\.json$/, '');
-    const flag = state === undefined ? '' : ` --state ${shellWord(state)}`;
-    return action('survive', messages.survive, `regionwise survive ${shellWord(mainFile)}${flag}`);
-  }
+  if (!mainFile.endsWith('.plan.yaml'))
+    return action('survive', messages.survive, `regionwise survive ${shellWord(mainFile)}`);
   // If no table size is known, `design` needs the total size as a flag.
   const hasSize =
     !missingFrom(result, /information_schema\.tables/) || measured.some(({ key }) => sizeKeys.includes(key));
