@@ -142,12 +142,12 @@ describe('a Kubernetes object beside a manifest', () => {
       [object('PodDisruptionBudget', selector('shop'), 'web'), false, false],
       [object('ServiceMonitor', selector('shop')), false, false],
     ];
-  for (const [kind, isNamed] of [
-    ['TidbCluster', true],
-    ['DMCluster', false],
+  for (const [line, isNamed] of [
+    ['kin', true],
+    ['kind: DMCluster', false],
   ] as const)
-    it(`a ${kind} with a syntax error is named: ${isNamed}`, () => {
-      const broken = `<<<<<<< HEAD\napiVersion: pingcap.com/v1alpha1\nkind: ${kind}\n=======\n>>>>>>> other\n`;
+    it(`a broken manifest that ends in “${line}” is named: ${isNamed}`, () => {
+      const broken = `apiVersion: pingcap.com/v1alpha1\nspec: [\n${line}\n`;
       const { out } = withDesk({ 'tc.yaml': manifest, 'extra.yaml': broken }, (desk) =>
         ask(desk, 'survive PATH', 'tc.yaml'),
       );
