@@ -65,7 +65,9 @@ const straysIn = remembered((files: readonly AnalysedFile[]) => {
     if (kind !== 'damaged') return kind ? [{ file, kind }] : [];
     // A file with a plan file of its own is another cluster's topology.
     const isAccounted =
-      read.kind !== 'none' || isPlanName(path) || files.some((other) => other.path === planPath(path));
+      (read.kind !== 'none' && !isBrokenManifest(file)) ||
+      isPlanName(path) ||
+      files.some((other) => other.path === planPath(path));
     return (companion || inFolder) && !isAccounted ? [{ file, kind }] : [];
   });
   return groupBy(strays, ({ file }) => folderOf(file.path));
@@ -77,7 +79,7 @@ function isBrokenManifest({ parsed, read }: AnalysedFile): boolean {
   const isOtherKind =
     /^kind:/m.test(parsed.text) && !/^kind:\s*["']?(?:(?:Tidb)?Cluster|\w+Group)\b/m.test(parsed.text);
   const isOperators = /^apiVersion:\s*["']?(?:core\.)?pingcap\.com\//m.test(parsed.text);
-  return read.kind === 'none' && hasError && isOperators && !isOtherKind;
+  return read.clusters.length === 0 && hasError && isOperators && !isOtherKind;
 }
 
 /** Says of a topology or a manifest that its name hides it, if its folder has no other cluster. */

@@ -68,7 +68,9 @@ export function foundFiles<F extends Located>(
         other !== name && (planPath(name) === other || (isPlanName(name) && isNamedAfter(name, other))),
     );
     const analysed = glanceAt(loaded).isRead ? view.analysed(file) : undefined;
-    const isBroken = analysed?.read.kind === 'none' && analysed.parsed.problems.length > 0;
+    const mayBeManifest = ['none', 'tidbcluster', 'operator-v2'].includes(analysed?.read.kind ?? '');
+    const isBroken =
+      mayBeManifest && analysed?.read.clusters.length === 0 && analysed.parsed.problems.length > 0;
     const isStray =
       isBroken || (glanceAt(loaded).isStray && ['none', 'plan'].includes(analysed?.read.kind ?? 'none'));
     const isOwnPlan = clusters.some(({ path }) => isNamedAfter(name, nameOf(path)));
