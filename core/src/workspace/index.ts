@@ -44,4 +44,4 @@ export { alternativesSuffix, isSearchedFolder, namesAmong } from './tree/subfold
 export { templateRefusal } from './unfilled';
 export { unreadParts } from './unread';
 export type { Workspace } from './workspace';
-export { type AnalysedFile, agedTo, analyseFile, openWorkspace, withStatedFigures } from './workspace';
+export { type AnalysedFile, agedTo, analyseFile, openWorkspace } from './workspace';

@@ -22,7 +22,7 @@ export function isSearchedFolder(name: string): boolean {
 const sortedNames = remembered((listing: readonly string[]) => {
   const names = listing.toSorted();
   const some = (isWanted: (name: string) => boolean) => names.filter(isWanted);
-  // Rules beside a list of stores are saved output, which counts only in the folder `state` or with `--state`.
+  // Rules beside a list of stores in a subfolder are saved output. That counts only in `state`, or if it is named.
   const hasDumps = names.some((name) => /\.json$/i.test(name) && kindByName(name) === 'stores');
   const isPlacement = (name: string) => isPlacementName(name) && !(hasDumps && /\.json$/i.test(name));
   const isFolder = (name: string) => /^[^.].*\/$/.test(name) && isSearchedFolder(name.slice(0, -1));
