@@ -23,6 +23,7 @@ import { commandTargetOf } from '../diagnosis/advice/command-target';
 import { commandsWithSetup } from '../diagnosis/advice/next-steps';
 import { nextStepsFrom } from '../diagnosis/advice/reached';
 import { causeTopic } from '../diagnosis/points';
+import { withDownPeers } from './down-peers-first';
 import { type OutageNow, outageNow } from './outage-now';
 
 const headlines = {
@@ -181,17 +182,19 @@ export function outageWords({
 
 /**
  * Returns the answer with an ongoing outage added in three ways: as the headline, as a condition of the verdict, and
- * in the field `now`. Without an outage, only missing replicas change the answer.
+ * in the field `now`. Without an outage, only missing or down replicas change the answer.
  */
 export function withOutageFirst<Result extends Unrendered<Warned>>(
   result: Result,
   described: Description,
 ): Result {
   const outage = outageNow(described);
-  if (outage === undefined)
-    return described.shortfall
-      ? withFields(result, { outcome: withShortfall(result.outcome, described) })
-      : result;
+  if (outage === undefined) {
+    const outcome = described.shortfall
+      ? withShortfall(result.outcome, described)
+      : withDownPeers(result.outcome, described);
+    return outcome === result.outcome ? result : withFields(result, { outcome });
+  }
   const { unavailable, lost, basis, stores, removed: removedStoreIds, members: downPdMembers } = outage;
   const { isCertain, headline, cause, remarks } = outageWords(outage);
   const check = { what: nowCondition, trouble: trouble(isCertain ? 'failed' : 'unknown', headline) } as const;

@@ -11,10 +11,10 @@ import { atMeasuredQps } from '../conditions/measured-load';
 import { type AfterStop, type StopBreach, statedLoadsOf, stopBreachesOf } from '../conditions/stop-breaches';
 import type { Models } from '../judge/after-loss';
 import { mayLoseQuorum } from '../judge/after-loss';
+import { suspectStoresOf } from '../judge/lagging-peers';
 import { acceptedModels, groupingDomains, modelsToJudge } from '../judge/losses';
 import { survivalModels } from '../judge/model';
 import { afterStop, lossByStop, stopDomainOf } from '../judge/planned/after-stop';
-import { suspectStoresOf } from '../judge/planned/lagging-peers';
 import { logFillTestOf } from '../size/verdict/outage-room';
 import type { MaintainedMachine } from './machines';
 

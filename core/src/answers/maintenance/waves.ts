@@ -10,7 +10,7 @@ import { atLikelyLocation, domainOf, type Node } from '../../model/description/n
 import type { ConditionName } from '../../model/results/outcome';
 import { busyShare } from '../../model/results/overload';
 import { storesInGuessedZones } from '../judge/guessed-zones';
-import { lagOf, suspectStoresOf } from '../judge/planned/lagging-peers';
+import { lagOf, suspectStoresOf } from '../judge/lagging-peers';
 import type { MaintainedMachine } from './machines';
 import type { JudgedStop, StopJudge } from './stops';
 

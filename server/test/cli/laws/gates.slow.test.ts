@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { ask, type Files, questions, storeList, topology, withDesk } from './clusters';
+import { ask, type Files, questions, regionList, storeList, topology, withDesk } from './clusters';
 
 const [, , gate, simulation, stop] = questions;
 const cluster = (plan: string, more: Files = {}) => ({
@@ -55,6 +55,30 @@ describe('a gate fails by default', () => {
     it(`${question}: ${codes.join(', ')} for ${columns.map(([name]) => name).join(', ')}`, () => {
       const got = columns.map(([, files]) => withDesk(files, (desk) => ask(desk, question, '.')).code);
       assert.deepEqual(got, codes);
+    });
+});
+
+describe('a peer in zone z2 that is behind, although its store runs', () => {
+  // The Region has one voter in each zone, so it needs the other two while that peer is down.
+  const pending = regionList.replace(/"down_peers":.*?\],/, '');
+  const partial = regionList.replace('"end_key":""', '"end_key":"74"');
+  const rows: readonly (readonly [question: string, ifDown: string, ifPending: string])[] = [
+    ['survive PATH --require zone', '?', '✓'],
+    ['survive PATH --require host', '?', '✓'],
+    ['simulate PATH --fail zone=z1 --until 1min', '?', '✓'],
+    ['simulate PATH --fail zone=z2 --until 1min', '✓', '✓'],
+    ['simulate PATH --fail zone=z3 --until 1min', '?', '✓'],
+    ['maintenance PATH --stop zone=z1', '✕', '✕'],
+    ['maintenance PATH --stop zone=z2', '✓', '✓'],
+  ];
+  const markOf = (question: string, regions: string) =>
+    withDesk(cluster(calm, { 'state/store.json': storeList('Up'), 'state/region.json': regions }), (desk) =>
+      ask(desk, question, '.'),
+    ).mark;
+  for (const [question, ifDown, ifPending] of rows)
+    it(`${question}: ${ifDown} if it is down, and ${ifPending} if it is pending`, () => {
+      const marks = [regionList, partial, pending].map((regions) => markOf(question, regions));
+      assert.deepEqual(marks, [ifDown, ifDown, ifPending]);
     });
 });
 

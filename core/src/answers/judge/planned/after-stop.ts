@@ -21,8 +21,8 @@ import { withoutEmptied } from '../copies/emptied-stores';
 import { sharesOf } from '../copies/shares';
 import { nodesLost } from '../damage';
 import { chancesInAnyZones, rangeInAnyZones, storesInGuessedZones } from '../guessed-zones';
+import { lagOf, suspectStoresOf } from '../lagging-peers';
 import type { SurvivalModel } from '../model';
-import { lagOf, suspectStoresOf } from './lagging-peers';
 import { syncTestOf } from './synchrony';
 import { isUnsettled, lastLeavingOf } from './unsettled';
 

@@ -22,6 +22,7 @@ export type ConditionName =
   | 'now'
   | 'states'
   | 'replicas'
+  | 'down-peers'
   | 'zones'
   // These are about what the user demands.
   | 'level'

@@ -17,6 +17,7 @@ const messages = {
   largerUnknown: tr('unknown for a {level}'),
   withDowntime: tr('with {time} of downtime'),
   guessed: tr('zones are guessed'),
+  downPeers: tr('some replicas are down'),
   unplaced: tr('locations are not given'),
   unread: tr('a file was not read'),
   downtime: tr('Downtime'),
@@ -100,6 +101,8 @@ export function survivalFigure(
     return lossFigure(figure.id, message(messages.one, { level: next.name }), next.one, result, true);
   if (hasUnreadFile(result))
     return { ...figure, value: message(stateWords.unknown), note: message(messages.unread) };
+  if (result.outcome.decidedBy === 'down-peers')
+    return { ...figure, value: message(stateWords.unknown), note: message(messages.downPeers) };
   if (survived === undefined)
     return (
       next && {
