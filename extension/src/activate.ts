@@ -25,7 +25,6 @@ import {
   showErrorWithLogButton,
   whatIfCommand,
 } from './commands/error-messages';
-import { explainClipboard, explainClipboardCommand } from './commands/explain-clipboard';
 import { explainRule, registerRulePages } from './commands/explain-rule';
 import { importClipboard } from './commands/import-clipboard';
 import { measureSample } from './commands/measure-sample';
@@ -176,7 +175,6 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     register(importCommand, async () =>
       importClipboard(session, imports, await finder.withoutAsking(), { offersExplanation: true }),
     ),
-    register(explainClipboardCommand, () => explainClipboard(session)),
     register(sampleCommand, () => openSample(context)),
     register(showLogCommand, () => session.output.show()),
     register(restartCommand, () => restartServer(session)),

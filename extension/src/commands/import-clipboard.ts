@@ -1,13 +1,13 @@
-import { env, l10n, type Uri, window } from 'vscode';
+import { env, l10n, type Uri, ViewColumn, window } from 'vscode';
 import { withFreePaths } from '../../../server/src/protocol/design';
 import type { NewFile } from '../../../server/src/protocol/requests';
-import { type WhyAnswer, whyRequest } from '../../../server/src/protocol/why';
+import { type WhyAnswer, type WhyPage, whyRequest } from '../../../server/src/protocol/why';
 import type { ImportPanel } from '../../webview/import-panel';
+import { showPage } from '../../webview/show-page';
 import type { ServerConnection } from '../client';
 import { uriArgument } from '../documents';
 import { addToCluster, requestImport } from '../importing';
 import { createFile, exists, folderOf } from '../new-files';
-import { showStores } from './explain-clipboard';
 import { pickChoice } from './pick';
 
 /**
@@ -79,4 +79,13 @@ async function createCluster(newFiles: readonly NewFile[], name = ''): Promise<U
     mainFileUri = document.uri;
   }
   return mainFileUri;
+}
+
+/** Opens the page that explains a list of stores. */
+function showStores({ title, html }: WhyPage): void {
+  const { webview } = window.createWebviewPanel('regionwise.why', title, ViewColumn.Active, {
+    enableScripts: true,
+    localResourceRoots: [],
+  });
+  showPage(webview, html, 'regionwise.why');
 }

@@ -45,7 +45,6 @@ describe('the manifest of the extension', () => {
       'regionwise.clusters.fail',
       'regionwise.clusters.goTo',
       'regionwise.clusters.simulate',
-      'regionwise.explainClipboard',
       'regionwise.importClipboard',
       'regionwise.openDesign',
       'regionwise.openSample',
@@ -63,7 +62,6 @@ describe('the manifest of the extension', () => {
       commands.playScenario,
       commands.measureSample,
       commands.newScenario,
-      'regionwise.explainClipboard',
       'regionwise.openWhatIf',
     ];
     assert.deepEqual(hiddenFromPalette, [...rowCommands, ...offeredElsewhere].sort());
