@@ -8,7 +8,7 @@ import { join } from 'node:path';
 type Stubs = Readonly<Record<string, string>>;
 
 /** The only real programs on the PATH. None of them installs or removes anything. */
-const realPrograms = 'bash basename cat dirname env flock grep mkdir mktemp tail true'.split(' ');
+const realPrograms = 'bash basename cat dirname env flock grep mkdir mktemp sed sort tail true'.split(' ');
 
 const root = { id: 'echo 0' };
 const user = { id: 'echo 1000' };
@@ -41,8 +41,22 @@ describe('a phase of .ci/run that needs system packages', () => {
     const env = { PATH: bin, HOME: folder, TMPDIR: folder, CASES: 'shared', CHROMIUM: 'chromium' };
     const { status, stdout } = spawnSync(join(folder, '.ci/run'), [phase], { env, encoding: 'utf8' });
     const result = new RegExp(`^== ${phase}: (.*), \\d+ s, .*\nThe run took`, 'm').exec(stdout)?.[1];
-    return { status, result, calls: readFileSync(join(folder, 'calls'), 'utf8') };
+    return { status, result, stdout, calls: readFileSync(join(folder, 'calls'), 'utf8') };
   }
+
+  it('is followed by the files that took the most CPU, and by the name of each failed test', () => {
+    const npm = [
+      `printf '    9.5 s of CPU  a.test.ts\\n   10.0 s of CPU  b.test.ts\\n' >>"$TEST_TIMES"`,
+      `printf 'FAIL b.test.ts: adds\\n  ok   opens\\n  FAIL saves\\n'; exit 1`,
+    ].join('\n');
+    const { stdout } = run('neovim', { ...user, nvim: ':', npm });
+    assert.match(stdout, /most CPU.*\n +10\.0 s of CPU {2}b\.test\.ts\n +9\.5 s of CPU {2}a\.test\.ts\n/);
+    assert.deepEqual(stdout.trimEnd().split('\n').slice(-3), [
+      'FAIL in neovim: b.test.ts: adds',
+      'FAIL in neovim: saves',
+      '0 passed, 1 failed',
+    ]);
+  });
 
   const noApt = 'skipped, neovim cannot be installed without apt-get';
   const noRoot = 'skipped, neovim cannot be installed without root or a sudo that needs no password';

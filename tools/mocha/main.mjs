@@ -1,9 +1,9 @@
 // node tools/mocha/main.mjs [--slow | --all] [--times] [PATH…]
 // Runs tests from one bundle: loading the core module by module costs seconds in every process, and slows the engines.
 // It runs the quick tests, with `--slow` the slow ones, and with `--all` both.
-// `--times` lists the slowest files.
+// `--times` lists the CPU time of each file, the longest first.
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { bundle, isSlow, testFiles } from './bundle.mjs';
@@ -37,13 +37,15 @@ try {
   };
   const args = ['node_modules/mocha/bin/mocha.js', '--reporter', 'tools/mocha/reporter.cjs', ...files];
   process.exitCode = spawnSync(process.execPath, args, { env, stdio: 'inherit' }).status ?? 1;
-  if (flags.times) printTimes(join(folder, 'times'));
+  const times = readFileSync(join(folder, 'times'), 'utf8');
+  if (flags.times) console.log(longestFirst(times));
+  // `.ci/run` collects the times of all its phases in this file.
+  if (process.env.TEST_TIMES) appendFileSync(process.env.TEST_TIMES, times);
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }
 
-function printTimes(path) {
-  const rows = readFileSync(path, 'utf8').trim().split('\n');
-  const slowest = rows.sort((a, b) => Number.parseFloat(b) - Number.parseFloat(a));
-  console.log(`The slowest files:\n${slowest.slice(0, Number(process.env.TIMES ?? 10)).join('\n')}`);
+function longestFirst(times) {
+  const rows = times.trimEnd().split('\n');
+  return rows.sort((a, b) => Number.parseFloat(b) - Number.parseFloat(a)).join('\n');
 }
