@@ -134,7 +134,7 @@ export function simulate(files: readonly InputFile[], options: SimulateOptions):
 
 /** Calculates how many machines the workload in the cluster's plan needs. */
 export function size(files: readonly InputFile[], options: SizeOptions = {}): Outcome<SizeResult> {
-  const found = sizeLazily(files, options, (result) => plainSize(result, options));
+  const found = sizeLazily(files, options, plainSize);
   return publishedAnswer(found, options, sizeSummary);
 }
 

@@ -24,7 +24,6 @@ export const size: typeof wholeSize = (files, options) => {
     outcome: () => withFields(answer.result.outcome, headlines),
     remedies: () => whole().remedies,
     recommended: () => whole().recommended,
-    leadingRemedy: () => whole().leadingRemedy,
     saving: () => (answer.result.outcome.status === 'ok' ? whole().saving : null),
     noRemedy: () => whole().noRemedy,
   });

@@ -8,7 +8,7 @@ import { size as lazySize } from './command';
 
 /** Gives the answer of the library's `size`, but computes a costly field only if a test reads it. */
 export const size: typeof wholeSize = (files, options = {}) => {
-  if (options.onStep || options.skipsFigures || options.skipsFutures) return wholeSize(files, options);
+  if (options.onStep) return wholeSize(files, options);
   const answer = call('size', [files], options, (valid) =>
     answerWith(files, 'capacity', valid, (prepared) => lazySize(prepared, valid)),
   );

@@ -1,8 +1,9 @@
 import { strict as assert } from 'node:assert';
-import { check, simulate, size, why } from '#core/index';
+import { check, simulate, why } from '#core/index';
 import type { InputFile } from '#core/workspace/files';
 import { resultOf } from '../commands/standings/imports';
 import { exampleTopology } from '../examples/topology';
+import { size } from '../lazy-size/library';
 
 const findingsOf = (files: readonly InputFile[], code: string) =>
   resultOf(check(files)).files.flatMap(({ findings }) => findings.filter((one) => one.code === code));
@@ -97,7 +98,7 @@ describe('the policy of a database', () => {
         },
         { path: 'a.sql', text: `${sql.join(';\n')};\n` },
       ];
-      const { figures } = resultOf(size(files, { skipsFutures: true }));
+      const { figures } = resultOf(size(files));
       const bytes = figures.find(({ name }) => name === 'storage.replicated')?.value ?? 0;
       assert.equal(Math.round(bytes / 1e12), replicas);
       assert.equal(findingsOf(files, 'policies/older-tables').length, count);

@@ -29,10 +29,8 @@ export interface ClientFeatures {
   readonly showsHovers: boolean;
   /** True if the client prefers plain text to Markdown in a hover. */
   readonly hasPlainHovers: boolean;
-  /** True if a link in a hover can run a command. */
+  /** True if a link in a hover can run a command or apply a fix. */
   readonly followsCommandLinks: boolean;
-  /** True if such a link can also apply a fix. */
-  readonly appliesFixLinks: boolean;
   /** True if the client can ask for the values of an edit. */
   readonly asksEdits: boolean;
   /** True if the client can ask for a history, and import it. */
@@ -108,8 +106,7 @@ export function readClient(params: InitializeParams): ClientFeatures {
     readsHistories: options.readsHistories === true,
     showsHovers: textDocument?.hover !== undefined,
     hasPlainHovers: textDocument?.hover?.contentFormat?.[0] === 'plaintext',
-    followsCommandLinks: options.followsCommandLinks ?? options.runsCommands === true,
-    appliesFixLinks: options.followsCommandLinks === true,
+    followsCommandLinks: options.followsCommandLinks === true,
     asksEdits: options.asksEdits === true,
     runsCommands: options.runsCommands === true,
     isUntrusted: options.untrusted === true,
@@ -162,9 +159,7 @@ function readOptions(rawOptions: unknown): InitializationOptions {
     listsFolders: Reflect.get(rawOptions, 'listsFolders') === true,
     showsVerdict: Reflect.get(rawOptions, 'showsVerdict') === true,
     readsHistories: Reflect.get(rawOptions, 'readsHistories') === true,
-    ...('followsCommandLinks' in rawOptions && {
-      followsCommandLinks: rawOptions.followsCommandLinks === true,
-    }),
+    followsCommandLinks: Reflect.get(rawOptions, 'followsCommandLinks') === true,
     asksEdits: Reflect.get(rawOptions, 'asksEdits') === true,
     runsCommands: Reflect.get(rawOptions, 'runsCommands') === true,
     untrusted: Reflect.get(rawOptions, 'untrusted') === true,

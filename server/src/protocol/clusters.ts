@@ -3,7 +3,7 @@
  * is a row for something that can fail, such as a zone or a machine.
  */
 
-import type { ReportTab } from './requests';
+import type { ReportPlace } from './report-place';
 import type { RunCaption } from './run-caption';
 
 /** Requests the clusters of a file, which need not be open. A cluster in several files is listed with its first file. */
@@ -94,8 +94,8 @@ export interface TreeRow {
   readonly verdict?: string;
   /** True if the status comes only from a simulation. */
   readonly isSimulated?: boolean;
-  /** For a `verdict` row (survival or capacity), the tab of the report that explains it. */
-  readonly tab?: ReportTab;
+  /** For a `verdict` row (survival or capacity), the tab or topic of the report that explains it. */
+  readonly tab?: ReportPlace;
   /**
    * The value of `fail` in a request that simulates this part's failure. Absent if the row cannot fail or is already
    * down.

@@ -10,7 +10,7 @@ export interface InitializationOptions {
   readonly listsFolders?: boolean;
   /** True if the client runs `commands` itself. The server then offers none, because VS Code refuses duplicates. */
   readonly runsCommands?: boolean;
-  /** True if the client follows `command:` links in hovers, and has `applyFixCommand`. Without it, `runsCommands` gives the other links. */
+  /** True if the client follows `command:` links in hovers, and has `applyFixCommand`. */
   readonly followsCommandLinks?: boolean;
   /** True if the client has `askEditCommand`. */
   readonly asksEdits?: boolean;

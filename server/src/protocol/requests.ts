@@ -17,7 +17,7 @@ export interface WorkDone {
 /** Requests the report of a document's cluster as one self-contained HTML page. */
 export const reportRequest = 'regionwise/report';
 
-export const reportTabs = ['overview', 'failures', 'capacity', 'design', 'findings'] as const;
+export const reportTabs = ['overview', 'failures', 'capacity', 'design'] as const;
 
 export type ReportTab = (typeof reportTabs)[number];
 

@@ -2,7 +2,7 @@
 
 import { type Language, type Template, tr, trAs, translate } from '#core/base';
 import type { ClusterReport, Headline } from '#core/model';
-import type { ReportTab } from '../protocol/requests';
+import { type ReportTab, reportTabs } from '../protocol/requests';
 import { capacityView } from './acts/views';
 import { capacitySection } from './capacity/section';
 import { designFrame } from './compare/tab';
@@ -21,13 +21,7 @@ export const tabNames: Readonly<Record<ReportTab, Template>> = {
   failures: tr('Failures'),
   capacity: tr('Capacity'),
   design: trAs('tab', 'Design'),
-  findings: tr('Findings'),
 };
-
-/** The findings are a fold of *Overview*, so they have no panel. */
-const panelNames = ['overview', 'failures', 'capacity', 'design'] as const;
-
-type Panel = (typeof panelNames)[number];
 
 const messages = {
   fragment: tr('This file is only a part of a cluster'),
@@ -40,7 +34,7 @@ const messages = {
 function tabHeadlinesOf(
   cluster: ClusterReport,
   language: Language,
-): Record<Exclude<ReportTab, 'overview' | 'design' | 'findings'>, Headline> {
+): Record<Exclude<ReportTab, 'overview' | 'design'>, Headline> {
   const { survive, size, unfilled } = cluster;
   const unknownHeadline = (text: Template): Headline => ({
     status: 'unknown',
@@ -80,13 +74,8 @@ export function clusterSection(
     ...(editsProposal(tab) ? { ...view, folds: undefined } : shownView),
     id: `${id}-${tab}`,
   });
-  const panels: Readonly<Record<Panel, Markup>> = {
-    overview: overviewSection(
-      shown,
-      clusterDrawing(shown, shownView),
-      viewOf('overview'),
-      wantedTab === 'findings',
-    ),
+  const panels: Readonly<Record<ReportTab, Markup>> = {
+    overview: overviewSection(shown, clusterDrawing(shown, shownView), viewOf('overview')),
     failures: maintenance
       ? maintenanceSection(maintenance, viewOf('failures'))
       : failuresSection(shown, outcomes.failures, viewOf('failures'), () =>
@@ -100,7 +89,7 @@ export function clusterSection(
   };
   // Only an editor can reshape a cluster, and only one that is whole.
   const canPropose = view.hrefOf === undefined && cluster.survive !== undefined;
-  const shownTabs = panelNames.filter((tab) => tab !== 'design' || canPropose);
+  const shownTabs = reportTabs.filter((tab) => tab !== 'design' || canPropose);
   const openTab = shownTabs.find((tab) => tab === wantedTab) ?? 'overview';
   const tabs = shownTabs.map(
     (tab) =>

@@ -56,12 +56,12 @@ export function worstFirst(files: readonly CheckedFile[]): { path: string; findi
 }
 
 /** Returns the fold with all findings, whose title counts them. */
-export function findingsFold(files: readonly CheckedFile[], view: View, isOpen: boolean): Markup | undefined {
+export function findingsFold(files: readonly CheckedFile[], view: View): Markup | undefined {
   if (files.every(({ findings }) => findings.length === 0)) return undefined;
   const title = formatIn(view.language)(messages.inFiles, {
     counts: findingsOutcome(files, view.language).headline,
   });
-  return collapsedSection(`${view.id}-findings`, title, undefined, findingList(files, view), isOpen);
+  return collapsedSection(`${view.id}-findings`, title, undefined, findingList(files, view));
 }
 
 export function findingList(files: readonly CheckedFile[], view: View): Markup {

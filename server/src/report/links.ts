@@ -90,7 +90,7 @@ export function placeLink(
  * `cluster-1`.
  */
 export function tabLink(
-  tab: ReportTab | `${ReportTab}-${string}`,
+  tab: ReportTab | 'findings' | `${ReportTab}-${string}`,
   label: Markup | string,
   { id }: View,
   cssClass = 'act',

@@ -148,7 +148,7 @@ describe('the report page', () => {
       [idle, 'capacity', 'cluster-1-capacity'],
       [data.clusters, undefined, 'cluster-1-failures'],
       [[...idle, ...data.clusters], undefined, 'cluster-2-failures'],
-      [[...idle, ...idle], 'findings', 'cluster-1-overview'],
+      [[...idle, ...idle], 'overview', 'cluster-1-overview'],
       [[...idle, ...idle], undefined, 'clusters'],
     ] as const) {
       const open = /"cluster open" id="(clusters)"|"cluster open".*?"panel open"[^>]*? id="([^"]+)"/s.exec(
@@ -157,14 +157,6 @@ describe('the report page', () => {
       assert.equal(open?.[1] ?? open?.[2], wanted);
     }
   });
-
-  it('opens the fold of the findings if that tab is requested', () =>
-    assert.deepEqual(
-      ([undefined, 'findings'] as const).map((tab) =>
-        reportPage(data, { tab }).includes('-overview-findings" open'),
-      ),
-      [false, true],
-    ));
 
   it('has the first error on the first screen', () => {
     const broken = reportPage(reportData(`global: { a: 1, b: 1, c: 1, d: 1 }\n${healthy}`));

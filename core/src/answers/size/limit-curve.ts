@@ -115,7 +115,6 @@ export function* limitCurve(
       }
     : { ...deciding, usage: { ...usage, failure: worstToday.failure } };
   return {
-    orderMonth: deciding.month,
     ...toDecidingLimit(reached, useToday, demand, today),
     points,
   };

@@ -21,8 +21,6 @@ export interface Template {
   readonly compose?: (language: Language) => string;
   /** A shorter version of the text, for a headline that is also shown in a lens. It may omit holes. */
   readonly short?: Template;
-  /** @deprecated It has no effect. It stays so that programs written for the released types still compile. */
-  readonly isDetail?: true;
 }
 
 /**

@@ -1,7 +1,6 @@
 /** Runs `size` for the command line, which reads only a part of the answer, and for the library, which returns all of it. */
 
-import { withFields } from '../../base/collections/lazy-fields';
-import { mainFiguresOf, type SizeResult } from '../../model/results/size-result';
+import type { SizeResult } from '../../model/results/size-result';
 import type { InputFile } from '../../workspace/files';
 import { size } from '../size';
 import { call } from './call';
@@ -27,17 +26,11 @@ export function sizeLazily(
   );
 }
 
-/** Computes all fields of an answer, except those that the caller of the library has declined. */
-export function plainSize(result: SizeResult, options: SizeOptions | undefined): SizeResult {
-  const { skipsFigures, skipsFutures } = options ?? {};
+/** Computes all fields of an answer. */
+export function plainSize(result: SizeResult): SizeResult {
   return {
-    ...withFields(result, {
-      needs: result.needs.map((need) => ({
-        ...withFields(need, skipsFutures ? { safeCount: need.count.mid } : {}),
-      })),
-      remedies: result.remedies.map((remedy) => ({ ...remedy })),
-      ...(skipsFutures && { lasts: null }),
-      ...(skipsFigures && { figures: mainFiguresOf(result) }),
-    }),
+    ...result,
+    needs: result.needs.map((need) => ({ ...need })),
+    remedies: result.remedies.map((remedy) => ({ ...remedy })),
   };
 }

@@ -238,7 +238,7 @@ function* searchDesigns(givenTask: Task): Steps<Designed> {
   });
   const others = {
     cheapest,
-    'least-regret': recommended,
+    recommended,
     safer,
     'cpu-margin': margin,
     'fewer-stores': fewer?.found,
@@ -362,9 +362,9 @@ function* resultOf(task: Task, cheapest: FoundDesign, recommended: FoundDesign):
     horizon,
     designs: [
       yield* designOf('cheapest', task, cheapest),
-      ...(recommended === cheapest ? [] : [yield* designOf('least-regret', task, recommended)]),
+      ...(recommended === cheapest ? [] : [yield* designOf('recommended', task, recommended)]),
     ],
-    recommended: recommended === cheapest ? 'cheapest' : 'least-regret',
+    recommended: recommended === cheapest ? 'cheapest' : 'recommended',
     objectiveCosts: [],
     priceSources: priceSourcesOf(wish),
     rejected: [],

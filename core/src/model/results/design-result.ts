@@ -28,7 +28,7 @@ export interface DesignResult extends Warned, Remarked {
   /** The designs. The first is the cheapest that meets every objective. */
   readonly designs: readonly Design[];
   /** The name of the design to order, which `outcome`, `summary` and `notes` describe. Null without a design. */
-  readonly recommended: 'cheapest' | 'least-regret' | null;
+  readonly recommended: 'cheapest' | 'recommended' | null;
   /** The verdict and the notes on the design whose files are written. Absent if that is the recommended one. */
   readonly written?: Pick<Design, 'name'> &
     Pick<DesignResult, 'outcome' | 'doubts' | 'notes' | 'details' | 'assumptions'>;
@@ -87,13 +87,13 @@ export interface DesignGuess {
 export interface Design extends ApplicationWaits {
   /**
    * The kind of design:
-   * - `least-regret` has more spare capacity than `cheapest`. It is listed only if it is the recommended one.
+   * - `recommended` has more spare capacity than `cheapest`. It is listed only if it is the recommended one.
    * - `safer` survives the next wider level of failure, or else has five replicas.
    * - `cpu-margin` also keeps a margin for a guessed cost of a query, so that its `holds` is at least 0.8.
    * - `fewer-stores` is the recommended design with one TiKV machine less in each zone, and no room kept for a repair.
    * - `shared` runs TiKV, TiDB and PD on three machines. It is listed only if it is the written one.
    */
-  readonly name: 'cheapest' | 'least-regret' | 'safer' | 'cpu-margin' | 'fewer-stores' | 'shared';
+  readonly name: 'cheapest' | 'recommended' | 'safer' | 'cpu-margin' | 'fewer-stores' | 'shared';
   readonly replicas: number;
   /** The sum of the middle values of `bill`. */
   readonly costPerMonth: number;

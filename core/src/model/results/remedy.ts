@@ -116,8 +116,8 @@ export interface PurchaseLine extends Deadline, PurchaseDates {
   /** The month from which the first of them is needed, and its date if today's date is known. */
   readonly month: number;
   readonly date: string | null;
-  /** The name of the event that makes the purchase due, as the user wrote it. The command line's JSON has null for none. */
-  readonly event?: string;
+  /** The name of the event that makes the purchase due, as the user wrote it. Null for none. */
+  readonly event: string | null;
   readonly costPerMonth: number | null;
   /** The cost from `neededBy` to `until`, for nodes that are given back. */
   readonly costInAll?: number;

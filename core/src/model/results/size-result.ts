@@ -96,8 +96,6 @@ export interface SizeResult extends Warned, Remarked {
   readonly remedies: readonly Remedy[];
   /** The kind of the remedy that every screen leads with. Null if there is none that keeps the cluster as safe. */
   readonly recommended: RemedyKind | null;
-  /** The same as `recommended`, if nodes are short. */
-  readonly leadingRemedy?: RemedyKind;
   /** How far the cluster can shrink and stay as safe. Null unless that frees a quarter of TiKV's or TiDB's machines. */
   readonly saving: Saving | null;
   /** Why a shortage has no remedy, or why more nodes would cost a quorum. */
@@ -319,8 +317,6 @@ export interface Bottleneck extends Use {
 }
 
 export interface LimitCurve extends DecidingLimit {
-  /** The first month in which the nodes are too few by the middle estimates. It equals `month`. */
-  readonly orderMonth: number | null;
   /** The use from today on, or only today's if nothing grows. */
   readonly points: readonly {
     readonly month: number;
@@ -329,8 +325,6 @@ export interface LimitCurve extends DecidingLimit {
     /** What `use.mid` would be after the missing nodes are added. */
     readonly ordered?: number;
   }[];
-  /** This key is never set. It stays for programs that were written against its type. */
-  readonly sequel?: readonly { readonly month: number; readonly use: number }[];
 }
 
 export type { ForecastPoint, GrowthLimit };

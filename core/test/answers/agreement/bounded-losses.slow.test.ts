@@ -106,7 +106,7 @@ function tallyOf({ outcome, verdict, levels, cuts }: SurviveResult) {
 }
 
 function sizeOf(files: InputFile[]) {
-  const answer = size(files, { skipsFutures: true, skipsFigures: true });
+  const answer = size(files);
   assert.ok(answer.ok);
   const { outcome, needs, curve } = answer.result;
   return {

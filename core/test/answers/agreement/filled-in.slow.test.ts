@@ -1,7 +1,8 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { change, check, type InputFile, type Outcome, simulate, size, survive } from '#core/index';
+import { change, check, type InputFile, type Outcome, simulate, survive } from '#core/index';
 import { runs } from '../../../../tools/mocha/runs';
+import { size } from '../../lazy-size/library';
 import { type Bare, bare, bareFailureOf, bareFilesOf, usualBare } from './bare';
 import { defaultKinds, filledIn } from './filled-in';
 
@@ -18,7 +19,7 @@ function answersOf(drawn: Bare, files: readonly InputFile[]): unknown {
       .files.flatMap(({ findings }) => findings.map(({ code, severity }) => `${severity} ${code}`))
       .sort(),
     survive: resultOf(survive(files)),
-    size: resultOf(size(files, { flags, skipsFutures: true })),
+    size: resultOf(size(files, { flags })),
     simulate: resultOf(simulate(files, { fail: bareFailureOf(drawn) })),
   };
   return JSON.parse(

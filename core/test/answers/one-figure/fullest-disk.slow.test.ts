@@ -2,14 +2,15 @@
 
 import { strict as assert } from 'node:assert';
 import { stringify } from 'yaml';
-import { simulate, size } from '#core/index';
+import { simulate } from '#core/index';
 import { diskFill } from '#core/model/results/simulation/disk-fill';
 import { usedBytesOf } from '#core/present/summaries/size/budgets';
 import type { InputFile } from '#core/workspace/files';
+import { size } from '../../lazy-size/library';
 import { base, rackedFiles, today } from './racked';
 
 function sized(files: readonly InputFile[]) {
-  const answer = size(files, { today, skipsFigures: true, skipsFutures: true });
+  const answer = size(files, { today });
   assert.ok(answer.ok);
   return answer.result;
 }

@@ -1,13 +1,14 @@
 /** The law of one figure for one fact: it collects what each command says on a topic, and lists the differences. */
 
 import { cached } from '#core/base/collections/maps';
-import { check, compare, type Outcome, simulate, size, survive } from '#core/index';
+import { check, compare, type Outcome, simulate, survive } from '#core/index';
 import type { PurchaseLine } from '#core/model/results/remedy';
 import type { FailureResult, SimulateResult, SurviveResult } from '#core/model/results/results';
 import { diskFill } from '#core/model/results/simulation/disk-fill';
 import type { SizeResult } from '#core/model/results/size-result';
 import { isWorse } from '#core/model/results/verdict';
 import type { InputFile } from '#core/workspace/files';
+import { size } from '../../lazy-size/library';
 
 /** What the commands say on one topic, by the place that says it. Undefined is silence, which contradicts nothing. */
 interface Topic {
@@ -24,7 +25,7 @@ const resultOf = <T>(answer: Outcome<T>) => (answer.ok ? answer.result : undefin
 /** Returns a line for each topic on which the commands differ. Each of `picks` chooses a loss to simulate. */
 export function disagreements(files: readonly InputFile[], today: string, ...picks: number[]): string[] {
   const options = { today };
-  const sized = resultOf(size(files, { ...options, skipsFutures: true, skipsFigures: true }));
+  const sized = resultOf(size(files, options));
   const survived = resultOf(survive(files, { ...options, all: true }));
   if (sized === undefined || survived === undefined) return [];
   const losses = survived.levels.flatMap(({ failures }) =>

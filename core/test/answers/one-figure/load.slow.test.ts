@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
-import { compare, simulate, size, survive } from '#core/index';
+import { compare, simulate, survive } from '#core/index';
+import { size } from '../../lazy-size/library';
 import { base, type Racked, rackedFiles, today } from './racked';
 
 function answers(drawn: Partial<Racked>) {
@@ -26,7 +27,7 @@ describe('the load of the TiDB that the application uses', () => {
   for (const measured of [20, 30, 45])
     it(`is three times the measured ${measured} % in every answer`, () => {
       const { files, loss, cpu } = answers({ isInOneZone: true, cpu: { tidb: measured / 100, tikv: 0.2 } });
-      const sized = size(files, { today, skipsFutures: true, skipsFigures: true });
+      const sized = size(files, { today });
       assert.ok(sized.ok);
       const planned = sized.result.uses.find((one) => one.component === 'tidb' && one.resource === 'cpu');
       const simulated = cpu('zone=z2').filter((one) => (one.component ?? one.scope) === 'tidb');

@@ -1,9 +1,10 @@
 import { strict as assert } from 'node:assert';
 import { optionHeadline } from '#core/answers/size/verdict/option-headline';
 import { render } from '#core/base/messages/message';
-import { check, size, survive } from '#core/index';
+import { check, survive } from '#core/index';
 import type { SizeResult } from '#core/model/results/size-result';
 import type { InputFile } from '#core/workspace/files';
+import { size } from '../../lazy-size/library';
 import { base, type Racked, rackedFiles, today } from './racked';
 
 /** The files of a cluster. `objective` is one more line of its objectives. */
@@ -15,7 +16,7 @@ function filesOf(parts: Partial<Racked>, objective = ''): InputFile[] {
 }
 
 function sized(files: readonly InputFile[]): SizeResult {
-  const answer = size(files, { today, skipsFutures: true, skipsFigures: true });
+  const answer = size(files, { today });
   assert.ok(answer.ok);
   return answer.result;
 }

@@ -5,11 +5,12 @@ import fc from 'fast-check';
 import { parse, stringify } from 'yaml';
 import { sizeAnswer } from '#core/commands/size';
 import { withoutDumps } from '#core/generate/what-if/without-dumps';
-import { compare, size } from '#core/index';
+import { compare } from '#core/index';
 import type { InputFile } from '#core/workspace/files';
 import { type Proposal, proposalOf } from '#core/workspace/proposal/proposal';
 import { runs } from '../../../../tools/mocha/runs';
 import { base, type Racked, racked, rackedFiles, today } from '../../answers/one-figure/racked';
+import { size } from '../../lazy-size/library';
 import { opened } from './tried';
 
 interface Saved {
@@ -126,7 +127,7 @@ describe('the copy of a cluster without its saved stores', () => {
     it(`has the same needs, uses and dates with ${name}`, () => assertSameFigures(saved));
 
     it(`orders what is needed, with the disk that the plan file has, with ${name}`, () => {
-      const answer = size(savedFiles(saved), { today, skipsFigures: true, skipsFutures: true });
+      const answer = size(savedFiles(saved), { today });
       assert.ok(answer.ok);
       const { needs, remedies } = answer.result;
       const { purchases = [] } = remedies.find(({ kind }) => kind === 'nodes') ?? {};

@@ -80,7 +80,7 @@ describe('the futures of design', () => {
       const [first, second] = result.designs;
       assert.deepEqual(
         result.designs.map(({ name }) => name),
-        ['cheapest', 'least-regret', 'safer', 'fewer-stores'],
+        ['cheapest', 'recommended', 'safer', 'fewer-stores'],
       );
       assert.ok(first && second && second.costPerMonth > first.costPerMonth && second.holds > first.holds);
     });

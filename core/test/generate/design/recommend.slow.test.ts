@@ -154,7 +154,7 @@ describe('the recommended design', () => {
     const [first, second] = [...designing(plan, { language: 'en' })].flatMap((step): DesignResult[] =>
       step instanceof Preview ? [step.result] : [],
     );
-    assert.deepEqual(first && shownDesigns(first).map(({ name }) => name), ['least-regret', 'cheapest']);
+    assert.deepEqual(first && shownDesigns(first).map(({ name }) => name), ['recommended', 'cheapest']);
     const [, recommended, safer] = second?.designs ?? [];
     assert.ok(recommended && safer?.replicas === 5 && safer.holds >= recommended.holds);
   });

@@ -8,10 +8,11 @@ import { toEnd } from '#core/base/steps';
 import { comparingVersions } from '#core/commands/compare/compare';
 import { editedVersion, withEdits } from '#core/commands/compare/versions';
 import { weaknessCodes } from '#core/generate/reshape/reshape';
-import { check, size, survive } from '#core/index';
+import { check, survive } from '#core/index';
 import type { InputFile } from '#core/workspace/files';
 import { runs } from '../../../../tools/mocha/runs';
 import { restyled } from '../../check/styles/restyle';
+import { size } from '../../lazy-size/library';
 import {
   describedIn,
   edited,
@@ -216,7 +217,7 @@ function agreesWithTheCommands(drawn: Drawn): void {
     comparingVersions('', { ok: true, result: today }, [version], { language }, 'figures'),
   );
   const option = result.options[1];
-  const [survived, sized] = [survive(after), size(after, { skipsFutures: true })];
+  const [survived, sized] = [survive(after), size(after)];
   assert.ok(option && survived.ok && sized.ok);
   const survivesLevel = ({ failures }: (typeof survived.result.levels)[number]) =>
     failures.every(
@@ -248,7 +249,7 @@ describe('edits of a cluster', function () {
   this.timeout(0);
   it('let a write in two cities commit in the near one, and not in three regions', () => {
     const writeMs = (edit: string) => {
-      const answer = size(edited(filesOf(threeZones), edit), { skipsFutures: true });
+      const answer = size(edited(filesOf(threeZones), edit));
       const figures = answer.ok ? answer.result.figures : [];
       return figures.find(({ name }) => name === 'latency.writeP99')?.value ?? Number.NaN;
     };

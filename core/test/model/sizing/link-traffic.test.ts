@@ -1,14 +1,14 @@
 import { strict as assert } from 'node:assert';
-import { size } from '#core/index';
 import { describeCluster } from '#core/model/description/describe';
 import { linkName } from '#core/model/network/links';
 import { withNodesDown } from '#core/model/network/network';
 import { linkTrafficOf } from '#core/model/sizing/link-traffic';
 import { openWorkspace } from '#core/workspace/workspace';
+import { size } from '../../lazy-size/library';
 import { type Sited, sitedFiles } from '../network/sited';
 
 function describedOf(sited: Sited) {
-  const { clusters, plans } = openWorkspace(sitedFiles(sited), {});
+  const { clusters, plans } = openWorkspace(sitedFiles(sited));
   assert.ok(clusters[0]);
   return describeCluster(clusters[0], plans.get(clusters[0]));
 }
@@ -138,10 +138,7 @@ describe('the fixed cost of a statement between three zones', () => {
 
 describe('a link in size', () => {
   const sized = (bandwidth: string) => {
-    const answer = size(sitedFiles({ sites: cities, plan: planOf('write') + line(bandwidth) }), {
-      skipsFigures: true,
-      skipsFutures: true,
-    });
+    const answer = size(sitedFiles({ sites: cities, plan: planOf('write') + line(bandwidth) }));
     assert.ok(answer.ok);
     const { outcome, needs } = answer.result;
     return {

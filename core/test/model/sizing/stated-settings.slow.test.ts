@@ -51,7 +51,7 @@ function resultOf<Result>(answer: { ok: true; result: Result } | { ok: false; pr
   return answer.result;
 }
 
-const sized = (parts: Parts) => resultOf(size(filesOf(parts), { skipsFutures: true }));
+const sized = (parts: Parts) => resultOf(size(filesOf(parts)));
 const figureOf = (parts: Parts, wanted: string) =>
   sized(parts).figures.find(({ name }) => name === wanted)?.value ?? 0;
 const useOf = (parts: Parts, component: string, resource: string) =>

@@ -41,9 +41,6 @@ const messages = {
   ),
 } as const;
 
-/** The result's name for the recommended design. On the command line, it is `--choose recommended`. */
-const recommendedName = 'least-regret';
-
 /** The designs that an answer may lack. */
 const optionalNames = ['safer', 'cpu-margin', 'fewer-stores', 'shared'] as const;
 
@@ -115,7 +112,7 @@ export const design: CliCommand = {
     {
       name: 'choose',
       type: 'text',
-      values: ['recommended', ...Object.keys(designNames)],
+      values: Object.keys(designNames),
       placeholder: 'DESIGN',
       about: tr(
         'recommended, cheapest, safer, cpu-margin, fewer-stores or shared (default: cheapest with --output, else recommended)',
@@ -144,7 +141,7 @@ async function run(call: Call): Promise<CommandEnd | UsageRefusal> {
   const isRequest = flags.text('format') === 'markdown';
   const choice = flags.text('choose') ?? (outputFolder === undefined ? 'recommended' : 'cheapest');
   const optionalName = optionalNames.find((name) => name === choice);
-  const chosenName = optionalName ?? (choice === 'cheapest' ? choice : recommendedName);
+  const chosenName = optionalName ?? (choice === 'cheapest' ? choice : 'recommended');
   if (flags.has('choose') && outputFolder === undefined && !isRequest)
     return refuse(message(messages.chooseWithoutOutput));
   // Read no dumps: they describe the running cluster, and are not part of the files that are written.
@@ -229,6 +226,6 @@ async function run(call: Call): Promise<CommandEnd | UsageRefusal> {
 function indexOfChoice({ designs, recommended }: DesignResult, chosenName: Design['name']): number {
   const index = designs.findIndex(({ name }) => name === chosenName);
   const isAlsoChosen = ({ holds }: Design) =>
-    chosenName === recommendedName || (chosenName === 'cpu-margin' && holds >= recommendedShare);
+    chosenName === 'recommended' || (chosenName === 'cpu-margin' && holds >= recommendedShare);
   return index >= 0 ? index : designs.findIndex((one) => one.name === recommended && isAlsoChosen(one));
 }

@@ -7,7 +7,6 @@ import {
   pendingOrder,
   sizeLazily,
 } from '#core/commands';
-import type { SizeResult } from '#core/model';
 import { chosenRemedy, remedyKinds } from '#core/model';
 import { sizeSummary } from '#core/present';
 import { purchaseRequest } from '../../report/purchase-request';
@@ -169,18 +168,8 @@ async function run(call: Call): Promise<CommandEnd | UsageRefusal> {
     return ending;
   }
   const isBrief = flags.has('brief') && !isSummary;
-  const printed = flags.text('format') === 'json' ? withEventKeys(result) : result;
-  printAnswer(call, isBrief ? withFields(printed, { figures: [] }) : printed, sizeSummary);
+  printAnswer(call, isBrief ? withFields(result, { figures: [] }) : result, sizeSummary);
   return ending;
-}
-
-/** Gives each purchase the key `event` for the JSON, with null for none. The library's released type has no null there. */
-function withEventKeys(result: SizeResult): SizeResult {
-  const remedies = result.remedies.map((remedy) => {
-    const purchases = remedy.purchases.map((purchase) => Object.assign({ event: null }, purchase));
-    return withFields(remedy, { purchases });
-  });
-  return withFields(result, { remedies });
 }
 
 /** Reads the version that `--deployed` names. Without the flag, reads the last commit of the first path, if git has one. */

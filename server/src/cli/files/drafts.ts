@@ -89,24 +89,16 @@ async function writeDraft(
   await chmod(draft, mode & allowed).catch(() => undefined);
 }
 
-/** Removes the files of a folder whose names satisfy `shouldRemove`. Errors are ignored. */
-export async function removeMatchingFiles(
-  folder: string,
-  shouldRemove: (name: string) => boolean,
-): Promise<void> {
-  const names = await readdir(folder).catch(() => []);
-  for (const name of names.filter(shouldRemove)) await rm(join(folder, name)).catch(() => undefined);
-}
-
 /**
  * Removes the drafts of killed processes. In a container, a killed process may have had the same pid as this one, so
  * drafts with this pid are removed too.
  */
-function removeAbandonedDrafts(folder: string): Promise<void> {
-  return removeMatchingFiles(folder, (name) => {
+async function removeAbandonedDrafts(folder: string): Promise<void> {
+  for (const name of await readdir(folder).catch(() => [])) {
     const pid = Number(draftNamePattern.exec(name)?.[1] ?? 0);
-    return pid > 0 && (pid === process.pid || !isRunning(pid));
-  });
+    if (pid > 0 && (pid === process.pid || !isRunning(pid)))
+      await rm(join(folder, name)).catch(() => undefined);
+  }
 }
 
 /** Returns true if a process exists. Signal 0 only tests for that, and `EPERM` means that another user owns the process. */

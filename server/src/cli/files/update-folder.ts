@@ -10,7 +10,7 @@ import { errorCodeOrMessage } from '../../files/read-text';
 import type { Call } from '../command';
 import { cliMessages } from '../messages';
 import type { Terminal } from '../terminal';
-import { removeMatchingFiles, withDrafts } from './drafts';
+import { withDrafts } from './drafts';
 import { listFolderEntries } from './entries';
 import { absolutePath } from './location';
 import { readFiles } from './read';
@@ -25,8 +25,6 @@ const messages = {
 };
 
 const usualName = 'topology.yaml';
-/** Matches the temporary files that earlier releases left in `state` after Ctrl-C. */
-const oldDraftName = /^[a-z-]+\.json\.[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/;
 
 /** Returns the files that an update may replace, and the others that `size` reads with them. */
 export async function readFolder(folder: string, terminal: Terminal): Promise<Result<EarlierImport>> {
@@ -112,7 +110,6 @@ export function writeFolder(
         reason: errorCodeOrMessage(error),
       });
     }
-    await removeMatchingFiles(absoluteOf('state'), (name) => oldDraftName.test(name));
     return undefined;
   });
 }

@@ -98,7 +98,7 @@ function actionsOf(
   const fix = finding.fixes[cost?.fixIndex ?? 0];
   const action = fix && unresolvedFix(session, document, { finding, fix });
   const title = asLiteralMarkdown(shortened(action?.title ?? '', maxTitleColumns));
-  if (!session.client.appliesFixLinks) return action ? [format(messages.fix, { title })] : [];
+  if (!session.client.followsCommandLinks) return action ? [format(messages.fix, { title })] : [];
   const failure =
     linksFailure &&
     cost?.fail &&

@@ -5,7 +5,7 @@ import type { Cluster } from '#core/input';
 import { type OutcomeStatus, statusMarks } from '#core/model';
 import { inlineMarkdown } from '#core/present';
 import { blockingUnreadFile, openIn, templateRefusal, unreadHeadlines } from '#core/workspace';
-import type { ReportTab } from '../../protocol/requests';
+import type { ReportPlace } from '../../protocol/report-place';
 import { messages } from '../messages';
 
 /** An answer in the form that a lens and its hover show. */
@@ -13,8 +13,8 @@ export interface LensAnswer {
   /** Alternative titles, from longest to shortest, each with its mark. */
   readonly titles: readonly string[];
   readonly markdown: string;
-  /** The tab of the report that a click opens. */
-  readonly tab: ReportTab;
+  /** The tab or topic of the report that a click opens. */
+  readonly tab: ReportPlace;
 }
 
 /**

@@ -14,7 +14,7 @@ import {
   statusMarks,
 } from '#core/model';
 import { inlineMarkdown, sizeSummary, summaryMarkdown } from '#core/present';
-import type { ReportTab } from '../../protocol/requests';
+import type { ReportPlace } from '../../protocol/report-place';
 import { answerCacheKey, checkedCacheKey } from './cache-key';
 import { clustersOfDocument } from './document-clusters';
 import type { JobParams } from './job-params';
@@ -51,9 +51,9 @@ export function* plan(
   if (refusal !== undefined) return refusal;
   /**
    * Builds the lens's answer. `sentence` is the full form of the headline. If the files have errors, the errors
-   * replace the headline, and the lens opens the tab *Findings*.
+   * replace the headline, and the lens opens the findings.
    */
-  const answerOf = (plainOutcome: AnswerOutcome, sentence: string, tab: ReportTab): LensAnswer => {
+  const answerOf = (plainOutcome: AnswerOutcome, sentence: string, tab: ReportPlace): LensAnswer => {
     const outcome = errorsFirst(plainOutcome, cluster, analysis, language);
     const mark = statusMarks[outcome.status];
     return {

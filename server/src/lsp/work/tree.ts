@@ -6,7 +6,7 @@ import { type Cluster, isIn } from '#core/input';
 import { type AnswerOutcome, describeCluster, formatOutcome, type Headline, statusMarks } from '#core/model';
 import { openIn } from '#core/workspace';
 import type { TreeRow } from '../../protocol/clusters';
-import type { ReportTab } from '../../protocol/requests';
+import type { ReportPlace } from '../../protocol/report-place';
 import { toRange } from '../convert';
 import { answerCacheKey, keptClusters } from './cache-key';
 import { clustersOfDocument } from './document-clusters';
@@ -73,7 +73,7 @@ function* machineIfSurvived(
   return outcome.status === 'ok' ? outcome : undefined;
 }
 
-function verdictRow(outcome: Headline, tab: ReportTab): TreeRow {
+function verdictRow(outcome: Headline, tab: ReportPlace): TreeRow {
   const { status, headline, short: label = headline } = outcome;
   return { kind: 'verdict', label, detail: '', status, verdict: formatOutcome(outcome), tab, children: [] };
 }

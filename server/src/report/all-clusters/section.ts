@@ -26,16 +26,21 @@ import { tableBlock } from '../screen/values';
 
 export const allClustersTitle = tr('All clusters');
 
+/** A link leads to a tab, or to the fold with the findings. */
+type Target = ReportTab | 'findings';
+
+const targetNames = { ...tabNames, findings: tr('Findings') };
+
 /** Returns a link to a tab of a cluster's report, or undefined if the cluster has no report. */
 export type ClusterLink = (
   row: ClusterRow,
-  tab: ReportTab,
+  tab: Target,
   label: string,
   cssClass: string,
 ) => Markup | undefined;
 
 /** The tab that has more on an action, by the id of the action. */
-const tabOfAction: Readonly<Record<string, ReportTab>> = {
+const tabOfAction: Readonly<Record<string, Target>> = {
   findings: 'findings',
   failures: 'failures',
   capacity: 'capacity',
@@ -90,7 +95,7 @@ function linkedTask(
   const row = clusters.find(({ name }) => line?.topic === `step:${line?.id}-${name}`);
   if (line === undefined || row === undefined) return undefined;
   const tab = tabOfAction[line.id] ?? 'overview';
-  const button = linkTo(row, tab, `${translate(tabNames[tab], language)} ›`, 'act');
+  const button = linkTo(row, tab, `${translate(targetNames[tab], language)} ›`, 'act');
   // The colon announces the command.
   const text = prose(asSentence(line.text.replace(/[:：]$/, ''), language));
   return button && { text, button, commands: undefined };

@@ -62,7 +62,7 @@ export function capacityHeadline(
   language: Language,
 ): CapacityHeadline {
   const { status, headline } = filesHeadline({ size }, language);
-  const { decidedBy, conditions } = size.outcome;
+  const { decidedBy, conditions, hasNoCount } = size.outcome;
   const memory = conditions.find((one) => one.what === 'memory' && isShortage(one.status));
   if (isOfMemory && memory?.reason && decidedBy !== 'memory') {
     const ofMemory = withFields(size, {
@@ -72,7 +72,8 @@ export function capacityHeadline(
     const about = isShortage(status) ? asSentence(headline, language) : reasonFor(ofMemory, language);
     return { status: memory.status, headline: memory.reason, about };
   }
-  const isOrder = option && size.leadingRemedy && option.kind !== size.leadingRemedy && decidedBy === 'nodes';
+  const lacksNodes = decidedBy === 'nodes' && (hasNoCount || size.additions.length > 0);
+  const isOrder = option && lacksNodes && size.recommended && option.kind !== size.recommended;
   return {
     status,
     headline: isOrder ? render(optionHeadline(option, size.needs, size.today), language) : headline,

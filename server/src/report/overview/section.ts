@@ -18,12 +18,7 @@ import { detailsFold } from './details';
 import { overviewTasks } from './tasks';
 
 /** Returns the tab. With `opensFindings`, the fold of the findings is open. */
-export function overviewSection(
-  cluster: ClusterReport,
-  picture: Markup,
-  view: View,
-  opensFindings: boolean,
-): Markup {
+export function overviewSection(cluster: ClusterReport, picture: Markup, view: View): Markup {
   const { id, language } = view;
   const { survive, size, why, chips = [] } = cluster;
   const screen = composeScreen(overviewSummary(cluster, language), language, 'page');
@@ -44,7 +39,7 @@ export function overviewSection(
     picture,
     tasks: taskList(overviewTasks(screen, cluster, own), view),
     folds: [
-      findingsFold([cluster.file, ...cluster.otherFiles], view, opensFindings),
+      findingsFold([cluster.file, ...cluster.otherFiles], view),
       why && !view.isProposal
         ? collapsedSection(
             `${id}-stores`,

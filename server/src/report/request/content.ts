@@ -342,7 +342,7 @@ export function purchasesIn({ deployed, remedy }: Ordered, language: Language): 
     const { component, more: count } = addition;
     const need = deployed.needs.find((one) => one.component === component);
     const what = formatIn(language)(messages.nodes, { count, name: componentName(component, language) });
-    const dates = { neededBy: null, earliest: null, orderBy: null, until: null };
+    const dates = { neededBy: null, earliest: null, orderBy: null, until: null, event: null };
     return need ? { ...addition, ...dates, what, count, item: nodeItem(need, language) } : [];
   });
 }

@@ -6,7 +6,7 @@ import { runInProcess } from '../in-process';
 
 describe('design --choose', () => {
   // At 1,000 QPS, the recommended design has the margin for heavier queries already.
-  for (const name of ['least-regret', 'cpu-margin'])
+  for (const name of ['recommended', 'cpu-margin'])
     it(`writes the recommended design for ${name}`, async () => {
       const cwd = mkdtempSync(join(tmpdir(), 'regionwise-choose-'));
       try {
@@ -18,7 +18,7 @@ describe('design --choose', () => {
         await runInProcess({ args, cwd, env: { LC_ALL: 'C' }, onOut });
         const { recommended, designs } = JSON.parse(out);
         const [cheapest, best] = [designs[0].nodes[0].each, designs[1].nodes[0].each];
-        assert.equal(recommended, 'least-regret');
+        assert.equal(recommended, 'recommended');
         assert.notDeepEqual(cheapest, best);
         const plan = readFileSync(join(cwd, 'out/topology.plan.yaml'), 'utf8');
         assert.match(plan, new RegExp(`tikv: \\{ cpu: ${best.cores}, .*disk: ${best.diskBytes / 1e12} TB`));

@@ -2,8 +2,9 @@ import { strict as assert } from 'node:assert';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { toEnd } from '#core/base';
 import { analyse } from '#core/check';
-import { check, type InputFile, overview, size, survive } from '#core/index';
+import { check, type InputFile, overview, survive } from '#core/index';
 import { chosenRemedy, formatOutcome } from '#core/model';
+import { size } from '../../../../core/test/lazy-size/library';
 import { verdict } from '../../../src/lsp/work/verdict';
 
 const today = '2027-01-04';
@@ -57,7 +58,7 @@ describe('the overview of the samples', function () {
       const [files, path] = [filesOf(sample), `samples/${sample}/topology.yaml`];
       const row = all.clusters.find((one) => one.path === path);
       assert.ok(row);
-      const sized = resultOf(size(files, { today, skipsFutures: true }));
+      const sized = resultOf(size(files, { today }));
       const { levels, asOf: day = null } = resultOf(survive(files, { today }));
       const purchases = chosenRemedy(sized)?.purchases ?? [];
       const findings = resultOf(check(files, { today })).files.flatMap((file) => file.findings);

@@ -21,17 +21,11 @@ describe('the first screen of size', () => {
         text: readFileSync(`samples/${path}`, 'utf8'),
       }));
       const previews: SizeResult[] = [];
-      const [whole, short] = [false, true].map((skipsFigures) => {
-        const onStep = (_?: number, preview?: SizeResult) =>
-          preview && skipsFigures && previews.push(preview);
-        const answer = size(files, { skipsFutures: true, skipsFigures, onStep });
-        assert.ok(answer.ok);
-        return answer.result;
-      });
-      assert.ok(whole && short && short.figures.length < whole.figures.length);
+      const answer = size(files, { onStep: (_, preview) => preview && previews.push(preview) });
+      assert.ok(answer.ok);
+      const whole = answer.result;
       const screenOf = (result: SizeResult) =>
         summaryText(sizeSummary(result, { language }), { style, language, all: false });
-      assert.equal(screenOf(short), screenOf(whole));
       assert.ok(Object.values(Object.getOwnPropertyDescriptors(whole)).every((field) => 'value' in field));
       const lazy = sizeLazily(files, {});
       assert.ok(lazy.ok);
@@ -41,10 +35,10 @@ describe('the first screen of size', () => {
         Object.defineProperty(lazy.result, key, { get: () => assert.fail(`${key} was read`) });
       }
       assert.equal(screenOf(lazy.result), screenOf(whole));
-      if (short.remedies.length > 0)
+      if (whole.remedies.length > 0)
         assert.deepEqual(
           previews.map(({ outcome, remedies }) => [outcome.status, remedies]),
-          [[short.outcome.status, []]],
+          [[whole.outcome.status, []]],
         );
     });
 });

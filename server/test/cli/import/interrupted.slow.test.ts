@@ -69,12 +69,11 @@ describe('an import that is interrupted while it writes', () => {
     assert.ok([4, 30_000].includes(regionCount()));
   });
 
-  it('removes what a killed import left, also one of an earlier release', async () => {
+  it('removes what a killed import left', async () => {
     await importSmall();
     desk.write({ 'prod/state/store.json.bak': '' });
     const before = paths();
     await interrupt('SIGKILL', '--update');
-    desk.write({ 'prod/state/store.json.0b8f7a52-3c1d-4e6f-9a70-5d2c8e41b6f3': '' });
     await importSmall('--update');
     assert.deepEqual(paths(), before);
   });

@@ -56,16 +56,9 @@ describe('language server: the hover of a finding', () => {
     }
   });
 
-  it('leaves the links of keys to a client that only runs commands', async () => {
-    client = await LanguageClient.ready({ initializationOptions: { runsCommands: true } });
-    const uri = client.open(wrong);
-    assert.doesNotMatch(await hover(uri, 'location-label'), /applyFix/);
-    assert.match(await hover(uri, 'tikv_servers'), /\]\(command:regionwise\./);
-  });
-
   it('has no link for a client that cannot follow it, and neither has that of a key', async () => {
     client = await LanguageClient.ready({
-      initializationOptions: { runsCommands: true, followsCommandLinks: false },
+      initializationOptions: { runsCommands: true },
     });
     const uri = client.open(wrong);
     for (const what of ['location-label', 'server_configs', 'tikv_servers'])

@@ -20,7 +20,9 @@ describe('language server: maintenance', () => {
   let client: LanguageClient;
 
   before(async () => {
-    client = await LanguageClient.ready({ initializationOptions: { runsCommands: true } });
+    client = await LanguageClient.ready({
+      initializationOptions: { runsCommands: true, followsCommandLinks: true },
+    });
   });
 
   after(async () => {

@@ -144,7 +144,7 @@ export function purchasesOf(
       daysToOrder,
       ...dates,
       ...resourceField(resource),
-      ...(event !== undefined && { event }),
+      event: event ?? null,
     };
   };
   const oldResources = new Map(proposal.today.cluster.instances.map(({ id, resources }) => [id, resources]));

@@ -25,8 +25,8 @@ import { leftColumn } from '../parts';
 
 /** The title of each kind of design. */
 export const designNames: Readonly<Record<Design['name'], Template>> = {
+  recommended: tr('Recommended'),
   cheapest: tr('Cheapest'),
-  'least-regret': tr('Recommended'),
   safer: tr('Safer'),
   'cpu-margin': tr('CPU margin'),
   'fewer-stores': tr('Fewer TiKV'),
@@ -82,7 +82,7 @@ export function designTitle(design: Design, { designs, recommended }: DesignResu
   const { name, survives, replicas } = design;
   if (name === 'cheapest') {
     const [asRecommended, asOther] = designs.some(({ costPerMonth }) => costPerMonth < design.costPerMonth)
-      ? [designNames['least-regret'], messages.noMargin]
+      ? [designNames.recommended, messages.noMargin]
       : [messages.recommendedAndCheapest, designNames.cheapest];
     return format(name === recommended ? asRecommended : asOther);
   }
