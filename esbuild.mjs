@@ -40,6 +40,8 @@ const shared = {
   },
   tsconfig: 'tsconfig.base.json',
   mainFields: ['module', 'main'],
+  // This build calls the platform's own `TextDecoder`. The one for Node has the tables of all legacy encodings.
+  alias: { '@exodus/bytes/encoding-browser.js': './node_modules/@exodus/bytes/encoding-browser.browser.js' },
 };
 const node = { ...shared, platform: 'node', format: 'cjs', target: 'node20' };
 const browser = { ...shared, platform: 'browser', mainFields: ['browser', 'module', 'main'] };
@@ -49,7 +51,7 @@ const both = {
   format: 'cjs',
   conditions: ['node', 'browser', 'module'],
   external: ['vscode', 'node:*', ...builtinModules],
-  alias: { yaml: './node_modules/yaml/browser/index.js' },
+  alias: { ...shared.alias, yaml: './node_modules/yaml/browser/index.js' },
 };
 
 /** One row a bundle: its file, its entry, and where it runs. */

@@ -54,7 +54,7 @@ export const unreadableFiles: readonly (readonly [
     /breaks off|line 1|json:1/,
   ],
   [plan, 'breaks off', holding('workload: { data: 1 TB, qps'), /line 1|plan\.yaml:1/],
-  [plan, 'is binary', holding(archive), /as a plan|of a plan/],
+  [plan, 'is binary', holding(archive), /U\+0000, so it is binary/],
   [plan, 'is a folder', folder, /it is a folder/],
   [plan, 'is too large', ofMebibytes(9), /9 MiB is more than the 8 MiB/],
   // Only an administrator may make links on Windows.
@@ -74,6 +74,5 @@ export const encodings: readonly (readonly [
   ['UTF-8 with a mark', (text) => Buffer.from(`\ufeff${text}`), true],
   ['UTF-16 LE with a mark', (text) => Buffer.from(`\ufeff${text}`, 'utf16le'), true],
   ['UTF-16 BE with a mark', (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16(), true],
-  ['UTF-16 without a mark', (text) => Buffer.from(text, 'utf16le'), false],
   ['GBK', (text) => Buffer.from(text.replaceAll(chinese, chineseInGbk), 'latin1'), false],
 ];

@@ -57,7 +57,6 @@ export {
   excerptLimits,
   InsertSplitter,
   isDelimitedRows,
-  recoded,
   type SplitFile,
 } from './import/rows/excerpts';
 export type { ConfigComponent } from './schemas/config/catalogue';

@@ -50,8 +50,6 @@ export interface InputFile {
   readonly pasted?: Pasted;
   /** Set if the command that printed `nodes` selected only some. */
   readonly isFiltered?: true;
-  /** The encoding of the file, if it is not UTF-8. */
-  readonly encoding?: string;
   /** Why an existing plan, dump or history could not be read, as a sentence with its path. `text` is then empty. */
   readonly unreadable?: Message;
   /** The settings files that apply to this file, nearest first. */

@@ -48,8 +48,6 @@ export interface AnalysedFile extends ReadFile {
   readonly companion: boolean;
   /** The settings files that apply to this file, nearest first. */
   readonly governed: readonly Governed[];
-  /** The encoding of the file, if it is not UTF-8. */
-  readonly encoding: string | undefined;
   /** Why the caller could not read the file. Its text is empty then. */
   readonly unreadable?: Message | undefined;
   readonly pasted?: Pasted | undefined;
@@ -103,17 +101,17 @@ export interface WorkspaceOptions extends VersionOptions {
 /** Parses and reads one file. Pass the last result for the same path as `previous` to reuse the work on unchanged blocks. */
 export function analyseFile(path: string, text: string, previous?: AnalysedFile): AnalysedFile {
   if (previous !== undefined && previous.dump === undefined && previous.parsed.text === text)
-    return { ...previous, companion: false, governed: [], encoding: undefined };
+    return { ...previous, companion: false, governed: [] };
   if (isKubectlOutput(path, text)) return unparsedFile(path, text);
   const parsed = withoutForeignLimits(parseFile(path, text, previous?.parsed));
-  return { path, parsed, read: readParsed(parsed), companion: false, governed: [], encoding: undefined };
+  return { path, parsed, read: readParsed(parsed), companion: false, governed: [] };
 }
 
 /** Returns a file without a syntax tree, so that no finding can quote it. */
 function unparsedFile(path: string, text: string): AnalysedFile {
   const parsed = { path, text, documents: [], problems: [], directives: [] };
   const read: ReadResult = { kind: 'none', clusters: [], findings: [] };
-  return { path, parsed, read, companion: false, governed: [], encoding: undefined };
+  return { path, parsed, read, companion: false, governed: [] };
 }
 
 /** Returns the placement rules of a dump, or undefined if it does not contain rules. */
@@ -140,7 +138,7 @@ function analyseDump({ path, text, whole }: InputFile, previous?: AnalysedFile):
     findings: [...dump.findings, ...(rules?.findings ?? [])],
     ...(rules === undefined ? {} : { rules: { ...rules.file, isDump: true as const } }),
   };
-  return { path, parsed, read, companion: false, governed: [], encoding: undefined, dump };
+  return { path, parsed, read, companion: false, governed: [], dump };
 }
 
 function readInput(file: InputFile, previous?: AnalysedFile): AnalysedFile {
@@ -183,7 +181,6 @@ export function openWorkspace(
       reachesTree: file.inFolder === true && !options.keepsFoldersApart,
       pasted: file.pasted,
       triesQps: file.triesQps,
-      encoding: file.encoding,
       unreadable: file.unreadable,
     };
   });

@@ -57,7 +57,7 @@ export const cliMessages = {
   ),
   changedMeanwhile: tr('{path}: not fixed, as it changed while it was checked. Run it again.'),
   notUtf8: tr(
-    '{path}: not fixed, because it contains bytes that are not UTF-8 and would be lost. Save it as UTF-8 first.',
+    '{path} cannot be changed or copied, because it has bytes that are not UTF-8, which would be lost. Convert it first, as with `iconv -f GBK -t UTF-8 FILE > NEW`.',
   ),
   crashed: tr(
     'something went wrong inside Regionwise: {reason}\nThe files were not touched. Please report this to the maintainers of Regionwise, with the file if you may share it.\n(REGIONWISE_DEBUG=1 prints where it happened.)',

@@ -1,6 +1,6 @@
 /** Reads files for the command line, the language server and the extension. Imports neither Node.js nor the core. */
 
-import { type Decoded, decodeText } from './decode';
+import { decode } from './decode';
 
 /** The file system operations that `readText` needs. `FileId` is a path or a URI. Errors have a `code` such as `EACCES`. */
 export interface FileOperations<FileId> {
@@ -17,7 +17,7 @@ export interface Unreadable {
   readonly bytes?: number;
 }
 
-export type FileRead = Decoded | Unreadable;
+export type FileRead = { readonly text: string } | Unreadable;
 
 const missingFileCodes = ['ENOENT', 'ENOTDIR', 'ENAMETOOLONG'];
 
@@ -36,7 +36,7 @@ export async function readText<FileId>(
     exists = true;
     if (kind === 'other') return undefined;
     if (kind === 'folder') return { unreadable: 'EISDIR' };
-    return bytes > maxBytes ? { unreadable: 'EFBIG', bytes } : decodeText(await disk.read(file));
+    return bytes > maxBytes ? { unreadable: 'EFBIG', bytes } : { text: decode(await disk.read(file)) };
   } catch (error) {
     const errorCode = errorCodeOrMessage(error);
     return !exists && missingFileCodes.includes(errorCode) ? undefined : { unreadable: errorCode };

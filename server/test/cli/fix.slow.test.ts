@@ -100,7 +100,7 @@ describe('check --fix', () => {
     desk.write({ 'a.yaml': bytes });
     const { code, out, err } = desk.run(['check', 'a.yaml', '--fix']);
     assert.deepEqual([read('a.yaml'), code], [bytes, 2]);
-    assert.match(err, /not fixed/);
+    assert.match(err, /bytes that are not UTF-8/);
     assert.doesNotMatch(out, /Nothing to fix|leaves them/);
   });
 

@@ -36,54 +36,6 @@ describe('the input of the command', () => {
     });
   }
 
-  const chinese = `# 三个可用区\n${good.replaceAll('z1', '北京')}`;
-  const gb18030: ReadonlyMap<string, readonly number[]> = new Map([
-    ['三', [0xc8, 0xfd]],
-    ['个', [0xb8, 0xf6]],
-    ['可', [0xbf, 0xc9]],
-    ['用', [0xd3, 0xc3]],
-    ['区', [0xc7, 0xf8]],
-    ['北', [0xb1, 0xb1]],
-    ['京', [0xbe, 0xa9]],
-  ]);
-  const legacy: readonly (readonly [string, Buffer])[] = [
-    ['GB18030', Buffer.from([...chinese].flatMap((letter) => gb18030.get(letter) ?? [letter.charCodeAt(0)]))],
-    ['UTF-16', Buffer.from(chinese, 'utf16le')],
-    ['UTF-16', Buffer.from(chinese, 'utf16le').swap16()],
-  ];
-  for (const [encoding, content] of legacy) {
-    it(`is read in ${encoding} without a byte order mark, with a finding that TiUP cannot read it`, () => {
-      desk.write({ 'a.yaml': content, 'b.yaml': chinese });
-      const [a, b] = check(['a.yaml', 'b.yaml']).files;
-      const [told, ...others] = a?.findings ?? [];
-      assert.equal(told?.code, 'yaml/binary');
-      assert.match(told?.message ?? '', new RegExp(`^The file is in ${encoding}, not in UTF-8`));
-      assert.deepEqual(told?.range.start, { line: 0, character: 2 });
-      assert.deepEqual(
-        others.map(({ message }) => message),
-        b?.findings.map(({ message }) => message),
-      );
-      const answer = (file: string) =>
-        desk
-          .run(['survive', file])
-          .out.replaceAll(file, '')
-          .replace(/\n.* · /, '');
-      assert.equal(answer('a.yaml'), answer('b.yaml'));
-    });
-  }
-
-  it('is reported if it uses an unknown code page', () => {
-    desk.write({ 'a.yaml': Buffer.from(`# c\u00f4t\u00e9 serveur\n${good}`, 'latin1') });
-    const [file] = check(['a.yaml']).files;
-    assert.deepEqual(
-      file?.findings.map(({ code, range }) => [code, range.start.character]),
-      [
-        ['yaml/binary', 3],
-        ['yaml/binary', 5],
-      ],
-    );
-  });
-
   const odd: Readonly<Record<string, Buffer | string>> = {
     nothing: '',
     'a picture': Buffer.from([0x89, 0x50, 0x4e, 0x47, 0, 1, 2, 3, 255, 254]),

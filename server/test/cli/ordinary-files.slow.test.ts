@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { check } from '#core/check/check';
 import { survive } from '#core/commands/survive';
-import { decodeText } from '#server/files/decode';
+import { decode } from '#server/files/decode';
 import { runs } from '../../../tools/mocha/runs';
 
 /** A cluster, and in which of the equal spellings it is written. */
@@ -139,7 +139,7 @@ interface Answer {
 }
 
 function answer(bytes: Uint8Array): Answer {
-  const files = [{ path: 'topology.yaml', ...decodeText(bytes) }];
+  const files = [{ path: 'topology.yaml', text: decode(bytes) }];
   const [file] = check(files, { language: 'en' }).files;
   const survived = survive(files, { language: 'en' });
   assert.ok(survived.ok);

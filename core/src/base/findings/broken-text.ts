@@ -47,6 +47,9 @@ export function syntaxRefusal(files: readonly InputFile[]): Message | undefined 
   return error && message(messages.syntax, error);
 }
 
+/** Returns false if a file is binary or has a bad byte. That is then the reason why it is not understood. */
+export const isText = ({ problems }: ParsedFile) => problems[0]?.code !== 'yaml/binary';
+
 /** Returns whether a text has only blank lines, comments and document markers. */
 export function isEmptyYaml(text: string): boolean {
   return !/^[ \t\uFEFF]*(?!#|(?:---|\.\.\.)\s*$)[^\s\uFEFF]/m.test(text);

@@ -3,6 +3,7 @@
 import { jsonFixes, jsonMessages } from '../messages/json';
 import { message, type Template } from '../messages/message';
 import { syntaxFixes, syntaxMessages, textMessages, yamlFixes } from '../messages/syntax';
+import { firstBadByte } from '../text/bad-bytes';
 import type { ParsedFile, SyntaxProblem } from '../text/tree/node';
 import type { Finding, Fix, Severity } from './finding';
 import { newFinding } from './finding';
@@ -16,11 +17,14 @@ export function syntaxFindings(file: ParsedFile, describesCluster = true): reado
   return describesCluster ? findings : findings.map(downgradeLimit);
 }
 
-/** Returns the finding for a file that is not in UTF-8. It points at the first non-ASCII character. */
-export function encodingFinding({ path, text }: ParsedFile, encoding: string): Finding {
-  const from = Math.max(0, text.search(/[^\0-\x7f]/));
-  const at = { block: { path, text, start: 0 }, from, to: Math.min(text.length, from + 1) };
-  return newFinding('yaml/binary', 'error', at, textMessages.otherEncoding, { args: { encoding } });
+/** Returns a warning if a file that is deployed has bad bytes only in comments, where they change no answer. */
+export function encodedCommentFindings({ path, text, problems }: ParsedFile): Finding[] {
+  const bad = problems.some(({ code }) => code === 'yaml/binary') ? undefined : firstBadByte(text);
+  if (bad === undefined) return [];
+  const at = { block: { path, text, start: 0 }, from: bad.offset, to: bad.offset + 1 };
+  return [
+    newFinding('yaml/binary', 'warning', at, textMessages.encodedComment, { args: { problem: bad.problem } }),
+  ];
 }
 
 /** Downgrades an exceeded parser limit to a warning. The file may be valid, and no verdict depends on it. */

@@ -48,13 +48,13 @@ export const textMessages = {
   tooDeep: tr('Nested more than {limit} levels deep; this part of the file is not read.'),
   tooLarge: tr('Too large to be checked: {length} characters, the limit is {limit}.'),
   binaryFile: tr(
-    'This is a binary file (it holds the character U+0000), or one in UTF-16: a topology is text in UTF-8.',
+    'This file has the character U+0000, so it is binary, or in UTF-16 without a byte order mark. If it is text, save it as UTF-8.<cli> `iconv -f UTF-16LE -t UTF-8 FILE > NEW` converts it.</cli>',
   ),
   control: tr('YAML forbids the control character {found}.'),
-  encoding: tr('A character could not be read: the file is not in UTF-8.'),
-  otherEncoding: tr(
-    'The file is in {encoding}, not in UTF-8. Regionwise reads it, but TiUP, kubectl and PD accept only UTF-8: save it as UTF-8.',
+  encoding: tr(
+    'This line has a byte that is not UTF-8. Open the file in its own encoding, such as GBK, and save it as UTF-8.<cli> `iconv -f GBK -t UTF-8 FILE > NEW` does that too.</cli>',
   ),
+  encodedComment: tr('{problem} The byte is in a comment, but TiUP and kubectl refuse such a file.'),
   template: tr('This is a template: the value of `{found}` is not known and is not checked.'),
   templates: tr(
     'This is a template with {count} placeholders, the first is `{found}`. Their values are not known and are not checked.',

@@ -4,6 +4,7 @@
  */
 
 import { concat } from '../collections/concat';
+import { firstBadByte } from './bad-bytes';
 import { parseJson } from './json/json';
 import { isToml, parseTomlFile } from './toml/toml-file';
 import { limits } from './tree/limits';
@@ -34,12 +35,27 @@ export function parseFile(path: string, text: string, previous?: ParsedFile): Pa
   const fatalProblem = unparsableProblem(fileBlock);
   if (fatalProblem !== undefined)
     return { path, text, documents: [], problems: [fatalProblem], directives: [] };
+  const parsed = parseByName(fileBlock, previous);
+  const bad = firstBadByte(text, isSql(path) ? 'sql' : isJson(path) ? undefined : 'hash');
+  if (bad === undefined) return parsed;
+  const at = { block: fileBlock, from: bad.offset, to: bad.offset + 1 };
+  // This problem comes first, because the others may follow from it.
+  return {
+    ...parsed,
+    problems: [{ code: 'yaml/binary', at, args: { reason: 'encoding' } }, ...parsed.problems],
+  };
+}
+
+const isJson = (path: string) => /\.jsonc?$/i.test(path);
+
+function parseByName(fileBlock: Block, previous: ParsedFile | undefined): ParsedFile {
+  const { path, text } = fileBlock;
   if (isSql(path))
     return { path, text, documents: [], problems: [], directives: findDirectives(fileBlock, []) };
   if (isToml(path)) return parseTomlFile(fileBlock);
   // Text that was copied from a web page may still have Markdown's code fences around it.
   const unfenced = withoutFences(fileBlock);
-  if (/\.jsonc?$/i.test(path)) {
+  if (isJson(path)) {
     const { problems, ...parsedJson } = parseJson({ ...fileBlock, text: unfenced.text });
     return { ...parsedJson, text, problems: [...unfenced.problems, ...problems] };
   }

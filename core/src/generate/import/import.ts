@@ -8,6 +8,7 @@ import { type Language, type Message, message, render, tr, translate } from '../
 import { listOf, paragraph } from '../../base/messages/punctuation';
 import { rendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
+import { whyNotText } from '../../base/text/bad-bytes';
 import { daysBetween } from '../../base/units/day';
 import { printNumber } from '../../base/units/print';
 import { isStore } from '../../input/cluster/cluster';
@@ -362,5 +363,7 @@ function whyNotImported({ path, text }: InputFile): Message | undefined {
   const head = text.slice(0, headLength);
   const { kind } = analyseFile(path, head).read;
   if (holdsClusters(kind)) return message(messages.topology, { path });
-  return kind === 'plan' ? message(messages.plan, { path }) : adviceForUnreadableFile(path, head);
+  if (kind === 'plan') return message(messages.plan, { path });
+  const fault = whyNotText(head);
+  return adviceForUnreadableFile(path, head) ?? (fault && refusalAt(path, fault.problem, fault.line).problem);
 }

@@ -4,6 +4,7 @@
  */
 
 import { message } from '../../base/messages/message';
+import { firstBadByte } from '../../base/text/bad-bytes';
 import { parseJsonValue } from '../../base/text/json/value';
 import { readDisplay } from './cluster/display';
 import { withCoverage } from './cluster/filtered';
@@ -67,9 +68,15 @@ export function hasKnownOutput(head: string): boolean {
  */
 export function readPasted(text: string): InventoryResult {
   const whole = readWholeText(text);
-  if (whole === undefined) return withinLineLimit(text, readLines);
+  if (whole === undefined) return unlessBadByte(text, withinLineLimit(text, readLines));
   const gathered = whole.ok ? withPodsAndNodes(whole.result) : whole;
-  return gathered?.ok && gathered.result.length === 0 ? undefined : gathered;
+  return gathered?.ok && gathered.result.length === 0 ? undefined : unlessBadByte(text, gathered);
+}
+
+/** Returns what was read from a recognized text, or the problem of its first bad byte. */
+function unlessBadByte(text: string, read: InventoryResult): InventoryResult {
+  const bad = read && firstBadByte(text, 'sql');
+  return bad ? importProblem(bad.problem, bad.line) : read;
 }
 
 /** Reads a text that has only kubectl's JSON or YAML. Such a text may be long, so it is not split into lines. */
@@ -145,7 +152,8 @@ export function readOtherSql(path: string, text: string): InventoryResult {
   // `anySql` says which SQL is accepted. A `.sql` file is always accepted, even if it has only queries or comments. Any
   // other file must have a statement that changes something.
   const anySql = /\.sql$/i.test(path) ? 'always' : 'changes';
-  return withinLineLimit(text, (checkedText) => readDdl(linesOf(checkedText), { anySql }));
+  const read = withinLineLimit(text, (checkedText) => readDdl(linesOf(checkedText), { anySql }));
+  return unlessBadByte(text, read);
 }
 
 function readBlock(position: PastePosition, usedDatabase: string): OutputBlock | undefined {

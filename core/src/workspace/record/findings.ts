@@ -1,6 +1,6 @@
 /** Turns the doubts of the record into findings, for `check` and the editor. */
 
-import { isEmptyYaml } from '../../base/findings/broken-text';
+import { isEmptyYaml, isText } from '../../base/findings/broken-text';
 import type { Finding } from '../../base/findings/finding';
 import { type Message, message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
@@ -55,6 +55,7 @@ export function unreadFindings(workspace: Workspace): Finding[] {
       // other content. Report it on its first line.
       const { problems } = parsed;
       if (!isPlanName(path) || (read.kind !== 'none' && problems.length > 0)) return [];
+      if (!isText(parsed)) return { ...finding, message: reason, at: firstLineOf(parsed) };
       return {
         ...finding,
         message: message(misnamed, { topology: nameOf(cluster.path) }),

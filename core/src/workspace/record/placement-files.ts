@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
-import { firstSyntaxError } from '../../base/findings/broken-text';
+import { firstSyntaxError, isText, syntaxRefusal } from '../../base/findings/broken-text';
 import type { Finding } from '../../base/findings/finding';
 import { message, tr } from '../../base/messages/message';
 import { LineIndex } from '../../base/text/tree/lines';
@@ -109,6 +109,8 @@ function leftOutEntry({ path, read }: AnalysedFile, hasDump: boolean): FileEntry
 function errorEntry(file: AnalysedFile): FileEntry[] {
   const { path, read } = file;
   const error = read.findings.find(({ severity }) => severity === 'error');
+  const notText = isText(file.parsed) ? undefined : syntaxRefusal([file]);
+  if (notText) return [notUnderstood(path, notText)];
   const line = firstSyntaxError([file])?.line ?? (error && lineOf(error, file));
   return line === undefined ? [] : [notUnderstood(path, message(messages.error, { path, line }))];
 }

@@ -1,6 +1,6 @@
 /** Accounts for the plan files of a cluster. */
 
-import { syntaxRefusal } from '../../base/findings/broken-text';
+import { isText, syntaxRefusal } from '../../base/findings/broken-text';
 import { message, tr } from '../../base/messages/message';
 import type { AnalysedFile } from '../workspace';
 import { type FileEntry, notUnderstood } from './entry';
@@ -16,7 +16,7 @@ export function unreadPlan(file: AnalysedFile): FileEntry[] {
     finding: { code: 'plan/not-a-plan', severity },
   }));
   if (unreadable !== undefined) return [notUnderstood(path, unreadable, { ...error, refuses: 'all' })];
-  if (read.plan === undefined && /^[ \t]*[^#\s]/m.test(parsed.text))
+  if (read.plan === undefined && isText(parsed) && /^[ \t]*[^#\s]/m.test(parsed.text))
     return [notUnderstood(path, message(noPlan, { path }), warning)];
   const reason = syntaxRefusal([file]);
   // Such a plan is still used in part, and the warning on its errors says so.

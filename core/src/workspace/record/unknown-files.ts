@@ -1,6 +1,6 @@
 /** Accounts for a file that the user named, and that no reader took. */
 
-import { firstSyntaxError, isEmptyYaml } from '../../base/findings/broken-text';
+import { firstSyntaxError, isEmptyYaml, isText, syntaxRefusal } from '../../base/findings/broken-text';
 import { message, tr } from '../../base/messages/message';
 import { parseFile } from '../../base/text/parse';
 import { asMap, textAt } from '../../base/text/tree/walk';
@@ -63,6 +63,8 @@ export function unknownFile({ path, parsed: given }: AnalysedFile): FileEntry {
   const isObject = /^[\s{]*["']?kind["']?\s*:/m.test(text);
   // A template of Helm is no YAML, and a large ConfigMap exceeds the limits of the parser.
   if (isObject && problems.some(({ code }) => /^yaml\/(?:template|too-large)$/.test(code))) return other;
+  const notText = isText(parsed) ? undefined : syntaxRefusal([{ path, parsed }]);
+  if (notText) return notUnderstood(path, notText, { refuses: isData ? 'all' : 'require' });
   const error = firstSyntaxError([{ path, parsed }]);
   if (error !== undefined && isData) return refused(messages.syntax, { path, line: error.line });
   const roots = documents

@@ -52,8 +52,13 @@ export async function applySafeFixes(
     return { input: fixedInput, fixed: fixedFiles.fixed, usesStandardOutput: true };
   }
   if (call.paths.includes('-')) {
-    for (const file of fixedFiles.files)
-      if (file.path === input.stdinPath) call.terminal.printFileText(file.text);
+    const file = fixedFiles.files.find(({ path }) => path === input.stdinPath);
+    // The output is meant to replace the file, and U+FFFD would replace its bytes.
+    if (file?.text.includes('\ufffd')) {
+      const refusals = [...input.refusals, message(cliMessages.notUtf8, { path: file.path })];
+      return { input: { ...input, refusals }, fixed: [], usesStandardOutput: true, hasUnwrittenFixes: true };
+    }
+    if (file) call.terminal.printFileText(file.text);
     return { input: fixedInput, fixed: fixedFiles.fixed, usesStandardOutput: true };
   }
   return writeFixedFiles(input, fixedFiles);

@@ -16,7 +16,7 @@ import {
   isFoundList,
   isPlanName,
 } from '#core/workspace';
-import { decode, decodeText } from '../../files/decode';
+import { decode } from '../../files/decode';
 import { fileMessages, whyUnreadable } from '../../files/input-file';
 import { nodeDisk } from '../../files/node-disk';
 import { readText } from '../../files/read-text';
@@ -192,7 +192,7 @@ async function readOperands(
         refusals.push(inputTooLongMessage(stdinPath, maxPastedBytes));
         continue;
       }
-      const file = { path: stdinPath, ...decodeText(bytes) };
+      const file = { path: stdinPath, text: decode(bytes) };
       files.push(file);
       if (absolute !== undefined) filesByAbsolutePath.set(absolute, file);
       continue;
@@ -370,7 +370,7 @@ async function readInputFile(
     const stats = await stat(absolute);
     if (stats.isFIFO()) {
       const bytes = await readAtMost(absolute, maxPastedBytes);
-      return bytes === undefined ? inputTooLongMessage(path, maxPastedBytes) : { path, ...decodeText(bytes) };
+      return bytes === undefined ? inputTooLongMessage(path, maxPastedBytes) : { path, text: decode(bytes) };
     }
     if (stats.size > maxBytes) {
       const head = decode(await readFirstBytes(absolute, headBytes));

@@ -1,4 +1,5 @@
 import { readFile, stat } from 'node:fs/promises';
+import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js';
 import { type Message, message } from '#core/base';
 import { decode } from '../../files/decode';
 import { errorCodeOrMessage } from '../../files/read-text';
@@ -45,9 +46,9 @@ function encodeLike(text: string, originalBytes: Uint8Array): Uint8Array | undef
 }
 
 /** Returns the encoder that a file's byte order mark calls for: UTF-16 LE, UTF-16 BE, or else UTF-8. */
-function encoderOf([first, second, third]: Uint8Array): (text: string) => Buffer {
-  if (first === 0xff && second === 0xfe) return (text) => Buffer.from(`\ufeff${text}`, 'utf16le');
-  if (first === 0xfe && second === 0xff) return (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16();
-  const byteOrderMark = first === 0xef && second === 0xbb && third === 0xbf ? '\ufeff' : '';
-  return (text) => Buffer.from(byteOrderMark + text, 'utf8');
+function encoderOf(bytes: Uint8Array): (text: string) => Buffer {
+  const encoding = getBOMEncoding(bytes);
+  if (encoding === 'utf-16le') return (text) => Buffer.from(`\ufeff${text}`, 'utf16le');
+  if (encoding === 'utf-16be') return (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16();
+  return (text) => Buffer.from(encoding === null ? text : `\ufeff${text}`);
 }

@@ -2,6 +2,7 @@
 
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
+import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js';
 import {
   delimitedFile,
   excerptLimits,
@@ -9,10 +10,9 @@ import {
   isDelimitedRows,
   looksLikeHistory,
   maxHistoryBytes,
-  recoded,
   type SplitFile,
 } from '#core/input';
-import { decode, decodeText, utf16Of } from '../../files/decode';
+import { decode } from '../../files/decode';
 
 type Chunks = AsyncIterable<Uint8Array>;
 
@@ -46,7 +46,7 @@ export async function sampleStream(
       pipeline(Readable.from(chunks), createGunzip({ chunkSize: headBytes }), () => {}),
     ));
   const maxBytes = isGzip ? maxUnpackedTextBytes : maxTextBytes;
-  const texts = byteStrings(chunks, utf16Of(head));
+  const texts = byteStrings(chunks, getBOMEncoding(head));
   const headText = decode(head.subarray(0, headBytes));
   if (isDelimitedRows(path, headText)) {
     const maxLength = Math.min(excerptLimits.table, maxRowBytes);
@@ -57,7 +57,7 @@ export async function sampleStream(
       start += text;
       if (start.length > (mayBeHistory ? maxHistoryBytes : maxLength)) break;
     }
-    const rows = decoded(delimitedFile(path, start, maxLength));
+    const rows = delimitedFile(path, start, maxLength);
     // A cut text stays undecoded, so that the reader sees that it is too long.
     return mayBeHistory
       ? { ...rows, history: start.length > maxHistoryBytes ? start : decode(bytesOf(start)) }
@@ -97,8 +97,8 @@ async function peek(source: Chunks): Promise<{ head: Buffer; chunks: Chunks }> {
 }
 
 /** Yields one character for each byte, because a dump may have binary values. UTF-16 becomes UTF-8 first. */
-async function* byteStrings(chunks: Chunks, utf16: string | undefined): AsyncGenerator<string> {
-  const decoder = utf16 && new TextDecoder(utf16);
+async function* byteStrings(chunks: Chunks, encoding: string | null): AsyncGenerator<string> {
+  const decoder = encoding?.startsWith('utf-16') && new TextDecoder(encoding);
   let isFirst = true;
   for await (const chunk of chunks) {
     const text = latin1Of(decoder ? Buffer.from(decoder.decode(chunk, { stream: true })) : chunk);
@@ -107,17 +107,5 @@ async function* byteStrings(chunks: Chunks, utf16: string | undefined): AsyncGen
   }
 }
 
-/** Decodes the text of a file, and converts rows in GB18030 to UTF-8. */
-function decoded(file: SplitFile): SplitFile {
-  // An excerpt may end inside a character, so the test stops at its last ASCII separator.
-  const isChinese = file.excerpts.some(({ runs }) => {
-    const bytes = bytesOf(runs.map(({ text }) => text).join(''));
-    return (
-      decodeText(bytes.subarray(0, bytes.findLastIndex((byte) => byte < 0x30) + 1)).encoding === 'GB18030'
-    );
-  });
-  const withText = { ...file, text: decode(bytesOf(file.text)) };
-  if (!isChinese) return withText;
-  const decoder = new TextDecoder('gb18030');
-  return recoded(withText, (text) => latin1Of(Buffer.from(decoder.decode(bytesOf(text)))));
-}
+/** Decodes the text of a file. Its rows stay bytes. */
+const decoded = (file: SplitFile): SplitFile => ({ ...file, text: decode(bytesOf(file.text)) });

@@ -21,11 +21,15 @@ export function filesIn(folder: string, files: readonly InputFile[], cwd: string
  * Creates all files or none, even after Ctrl-C, and never overwrites a file. Returns an error message on failure.
  * `finish` runs once the files exist. If it returns an error, they are removed again.
  */
-export function writeNewFiles(
+export async function writeNewFiles(
   files: readonly OutputFile[],
   cwd: string,
   finish?: () => Promise<Message | undefined>,
 ): Promise<Message | undefined> {
+  const lossy = files.find(
+    ({ text, copyOf }) => copyOf && typeof text === 'string' && text.includes('\ufffd'),
+  );
+  if (lossy?.copyOf) return message(cliMessages.notUtf8, { path: lossy.copyOf });
   return withDrafts(files, cwd, async (drafts) => {
     const createdPaths: string[] = [];
     const problem = (await moveIntoPlace(drafts, createdPaths)) ?? (await finish?.());

@@ -50,7 +50,7 @@ export async function readList(
     .analysis.clusters.map(clusterId)
     .filter((id) => id !== clusterId(cluster));
   const read = uri === undefined ? undefined : await session.documents.fileAt(uri);
-  const entries = read?.unreadable || read?.encoding ? undefined : parseList(read?.text ?? '');
+  const entries = read?.unreadable || read?.text.includes('\ufffd') ? undefined : parseList(read?.text ?? '');
   return {
     uri,
     file,

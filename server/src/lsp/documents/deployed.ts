@@ -5,7 +5,7 @@
 
 import { message, type Result, type Template, tr, translate } from '#core/base';
 import { type InputFile, isPlanName, relativePath, resolvePath, toReadWith } from '#core/workspace';
-import { decodeText } from '../../files/decode';
+import { decode } from '../../files/decode';
 import type { ChangeParams, Deployed, DeployedAnswer } from '../../protocol/requests';
 import { languageOf, type Session } from '../session';
 import type { DeployedFiles } from '../work/change';
@@ -114,7 +114,7 @@ async function readFromGit(
     const texts = new Map<string, string>();
     const folderFiles: InputFile[] = [];
     for (const file of toReadWith(entry.path, entry.files)) {
-      const text = gitTextCache.get(document)?.get(file.id) ?? decodeText(await git.readBlob(file.id)).text;
+      const text = gitTextCache.get(document)?.get(file.id) ?? decode(await git.readBlob(file.id));
       texts.set(file.id, text);
       folderFiles.push({ path: resolvePath(path, relativePath(entry.path, file.path)), text });
     }

@@ -11,12 +11,11 @@ const notUtf8 = tr(
  * and replaces undecodable bytes with U+FFFD.
  */
 export function whyNotEditable({ files }: Analysis, paths: readonly string[]): Message | undefined {
-  for (const { path, parsed, encoding, unreadable } of files) {
+  for (const { path, parsed, unreadable } of files) {
     if (!paths.includes(path)) continue;
     if (unreadable !== undefined) return unreadable;
-    // `encoding` is set only for a file that was not read as UTF-8. U+FFFD and NUL are signs of a wrong decoding.
-    if (encoding !== undefined || parsed.text.includes('\ufffd') || parsed.text.includes('\0'))
-      return message(notUtf8, { path });
+    // U+FFFD and NUL are signs of a wrong decoding.
+    if (parsed.text.includes('\ufffd') || parsed.text.includes('\0')) return message(notUtf8, { path });
   }
   return undefined;
 }

@@ -27,8 +27,7 @@ export function fileReader({ client, connection, host }: FileAccess): FileReader
     const answer = await connection.sendRequest<ReadFileAnswer>(readFileRequest, params);
     if (answer === null) return undefined;
     if ('unreadable' in answer) return answer;
-    const { text, encoding } = answer;
-    return typeof text === 'string' ? { text, ...(encoding && { encoding }) } : undefined;
+    return typeof answer.text === 'string' ? { text: answer.text } : undefined;
   };
 }
 

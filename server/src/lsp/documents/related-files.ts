@@ -14,7 +14,7 @@ import type { NeighbourDocument } from './neighbours';
 export type FileReader = (uri: string, maxBytes: number) => Promise<FileRead | undefined>;
 
 /** A file that is analysed together with a document. It may be open or closed. */
-export interface RelatedFile extends Pick<InputFile, 'encoding' | 'unreadable'> {
+export interface RelatedFile extends Pick<InputFile, 'unreadable'> {
   /** How the search found the file. */
   readonly flags?: NeighbourFile<unknown>['flags'];
   readonly uri: string;
@@ -143,6 +143,6 @@ export class RelatedFileCache {
 }
 
 function isSame(one: RelatedFile, other: RelatedFile): boolean {
-  const readStatus = ({ encoding, unreadable }: RelatedFile) => JSON.stringify([encoding, unreadable]);
+  const readStatus = ({ unreadable }: RelatedFile) => JSON.stringify(unreadable);
   return one.getText() === other.getText() && readStatus(one) === readStatus(other);
 }

@@ -13,7 +13,6 @@ describe('streams of rows', () => {
       gzip: gzipSync(text),
       'UTF-8 with a mark': Buffer.from(`\ufeff${text}`),
       'UTF-16': Buffer.from(`\ufeff${text}`, 'utf16le'),
-      GB18030: Buffer.from(text.replace('中文', '\xd6\xd0\xce\xc4'), 'latin1'),
     }))
       it(`reads ${text.slice(0, 7)} in ${name} as in UTF-8`, async () => {
         const file = await read([bytes]);

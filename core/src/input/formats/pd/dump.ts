@@ -7,6 +7,7 @@ import { present } from '../../../base/collections/present';
 import type { Finding } from '../../../base/findings/finding';
 import { newFinding } from '../../../base/findings/finding';
 import type { Template } from '../../../base/messages/message';
+import { firstBadByte } from '../../../base/text/bad-bytes';
 import { isBinary } from '../../../base/text/binary';
 import { JsonCursor, type JsonFault } from '../../../base/text/json/cursor';
 import { parseJson } from '../../../base/text/json/json';
@@ -75,6 +76,15 @@ export function readDump(path: string, text: string, fullText = wholeText(text))
       ...dumpWithOnly(problem),
       ...(problem.message.template === messages.noDump && { isForeign: true }),
     };
+  }
+  const bad = firstBadByte(text);
+  if (bad !== undefined) {
+    const at = { block, from: bad.offset, to: bad.offset + 1 };
+    return dumpWithOnly(
+      newFinding(dumpCode.broken, 'error', at, messages.inLine, {
+        args: { line: bad.line, problem: bad.problem },
+      }),
+    );
   }
   const { contents, fault, findings } = parseDump(detectedKind, block, from, fullText);
   if (fault !== undefined) return dumpWithOnly(syntaxFinding(block, fault, detectedKind));

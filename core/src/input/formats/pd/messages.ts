@@ -3,6 +3,7 @@
 import { tr } from '../../../base/messages/message';
 
 export const messages = {
+  inLine: tr('Line {line}: {problem}'),
   cutOff: tr(
     'This pd-ctl output breaks off before its end, so it is not used. Save it again with `{command}`.',
   ),

@@ -13,12 +13,13 @@ export function utf8Of(text: string): Bytes {
   return isAscii(text) ? text : strFromU8(strToU8(text), true);
 }
 
-/** Decodes UTF-8. Bytes that are not valid UTF-8 are read as Latin-1. */
+/** Decodes UTF-8. A bad byte becomes U+FFFD. */
 export function textOf(bytes: Bytes): string {
-  if (isAscii(bytes)) return bytes;
-  const text = strFromU8(strToU8(bytes, true));
-  return text.includes('\ufffd') && !bytes.includes('\xef\xbf\xbd') ? bytes : text;
+  return isAscii(bytes) ? bytes : strFromU8(strToU8(bytes, true));
 }
+
+/** Returns whether bytes are valid UTF-8. A row may well hold U+FFFD itself, so that does not count against them. */
+export const isUtf8 = (bytes: Bytes) => bytes.includes('\xef\xbf\xbd') || !textOf(bytes).includes('\ufffd');
 
 export function fromHex(digits: string): Bytes {
   const bytes = new Uint8Array(digits.length >> 1);

@@ -25,6 +25,8 @@ export interface Codec {
   /** Returns undefined for a value that does not fit the type. */
   readonly encode: (value: Bytes) => RowCell | undefined;
   readonly isInteger?: true;
+  /** True if a value may have any bytes, and need not be UTF-8. */
+  readonly isBinary?: boolean;
   /** What the form in a key loses, so that TiDB must store it beside the key. */
   readonly loses?: 'case' | 'spaces' | undefined;
 }
@@ -42,7 +44,7 @@ export function codecOf(type: string, tableCollation: string): Codec | undefined
   }
   if (/^(?:N?(?:VAR)?CHAR(?:ACTER)?|(?:TINY|MEDIUM|LONG)?TEXT)$/.test(name))
     return textCodec(name, /COLLATE (\w+)/.exec(words)?.[1] ?? tableCollation);
-  if (/^(?:(?:VAR)?BINARY|(?:TINY|MEDIUM|LONG)?BLOB)$/.test(name)) return { encode: binary };
+  if (/^(?:(?:VAR)?BINARY|(?:TINY|MEDIUM|LONG)?BLOB)$/.test(name)) return { encode: binary, isBinary: true };
   if (/^(?:DECIMAL|NUMERIC|DEC|FIXED)$/.test(name)) {
     const [precision = 10, scale = 0] = args.map(Number);
     return precision <= 65 && scale <= precision
@@ -71,7 +73,7 @@ export function codecOf(type: string, tableCollation: string): Codec | undefined
     JSON: json,
   };
   const encode = encoders[name];
-  return encode && { encode };
+  return encode && { encode, isBinary: name === 'BIT' };
 }
 
 function integer(value: bigint, isSigned = false): RowCell {

@@ -56,18 +56,18 @@ export function splitRows(file: Pick<SplitFile, 'path' | 'text'> | SplitFile): S
   const { path, text } = file;
   const isDelimited = isDelimitedRows(path, text);
   if (!isDelimited && !/\bVALUES?\s*\(/i.test(text)) return { path, text, excerpts: [] };
-  const split = recoded(isDelimited ? delimitedFile(path, text) : new InsertSplitter(path).end(text), utf8Of);
+  const split = withRowsAsBytes(isDelimited ? delimitedFile(path, text) : new InsertSplitter(path).end(text));
   return isDelimited && looksLikeHistory(text) ? { ...split, history: text } : split;
 }
 
-/** Returns the file with its excerpts in another encoding. */
-export function recoded(file: SplitFile, toUtf8: (text: string) => Bytes): SplitFile {
+/** Returns the file with its excerpts as the bytes of UTF-8. */
+function withRowsAsBytes(file: SplitFile): SplitFile {
   const excerpts = file.excerpts.map(({ name, runs, isCut }) => ({
-    ...(name && { name: { database: name.database && toUtf8(name.database), table: toUtf8(name.table) } }),
+    ...(name && { name: { database: name.database && utf8Of(name.database), table: utf8Of(name.table) } }),
     runs: runs.map(({ text, line, columns }) => ({
-      text: toUtf8(text),
+      text: utf8Of(text),
       line,
-      columns: columns && toUtf8(columns),
+      columns: columns && utf8Of(columns),
     })),
     isCut,
   }));

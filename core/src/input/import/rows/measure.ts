@@ -2,11 +2,14 @@
 
 import { sum } from '../../../base/collections/sum';
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
+import { textMessages } from '../../../base/messages/syntax';
+import { firstBadByte } from '../../../base/text/bad-bytes';
 import type { Interval } from '../../../base/units/quantity';
 import type { ImportedTable } from '../inventory';
 import { isVirtualType, unpackColumns } from '../schema/columns';
 import type { Definition } from '../schema/definition';
 import { storedBytes } from './blocks';
+import { isUtf8 } from './bytes';
 import { codecOf } from './cells';
 import { type DataRow, type EncodedColumn, entryEncoder, storedIndexesOf } from './entries';
 import type { RowExcerpt } from './excerpts';
@@ -14,6 +17,7 @@ import { type RowRecord, readingsOf } from './records';
 import { withTablesRepeats } from './repeats';
 
 const messages = {
+  located: tr('{where}: {problem}'),
   width: tr('{where}: The row has {count} columns, but {expected} are expected.'),
   broken: tr('{where}: The row is cut off, or has a stray quote or an expression.'),
   otherColumns: tr('{where}: The columns are not those of the table. A CSV or TSV needs a header.'),
@@ -175,12 +179,15 @@ function withRows(
       line,
       isDamaged,
     });
+    const notUtf8 = (at: number) =>
+      fault(messages.located, true, { problem: message(textMessages.encoding) }, at);
     if (names === ownNames && definition.isAltered) return fault(messages.order, false);
     if (values === undefined) return fault(messages.broken, isDelimited);
     if (values.length !== names.length)
       return fault(messages.width, true, { count: values.length, expected: names.length });
     if (names !== lastNames) {
       const namesLine = isDelimited ? 1 : line;
+      if (firstBadByte(names.join())) return notUtf8(namesLine);
       if (names.some((name) => !ownNames.includes(name)))
         return fault(messages.otherColumns, isDelimited, {}, namesLine);
       const lacking = columns.find(({ name, isNeeded }) => isNeeded && !names.includes(name));
@@ -194,6 +201,7 @@ function withRows(
     for (const column of columns) {
       const value =
         values[positions[column.position] ?? -1] ?? (column.isNumbered ? `${rows.length + 1}` : null);
+      if (value && !column.isBinary && !isUtf8(value)) return notUtf8(line);
       const cell = value === null ? undefined : column.encode(value);
       // Some tools write NULL as an empty cell.
       if (value && cell === undefined) unfit ??= column;

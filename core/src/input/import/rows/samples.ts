@@ -4,6 +4,7 @@ import { cached, groupBy } from '../../../base/collections/maps';
 import { type Message, message, tr, wordingKey } from '../../../base/messages/message';
 import { abbreviatedList } from '../../../base/messages/name-lists';
 import type { Result } from '../../../base/result';
+import { whyNotText } from '../../../base/text/bad-bytes';
 import { type Catalogue, type CatalogueEntry, isSystemSchema } from '../schema/catalogue';
 import { fileName } from '../schema/order';
 import { type SqlSchema, splitTableName } from '../schema/schema';
@@ -14,6 +15,7 @@ import { headerOf } from './records';
 import { typicalRowOf } from './typical-row';
 
 const messages = {
+  located: tr('{where}: {problem}'),
   empty: tr('{path} is empty. Save or export it again.'),
   noTable: tr(
     '{path} is in no known format, or has rows that fit no single table. Rows need a header and the table’s CREATE TABLE. Name the file after the table.',
@@ -36,8 +38,7 @@ export function withSamples(schema: SqlSchema, files: readonly SplitFile[]): Res
       const entry = tableOf(schema.catalogue, { path, excerpt });
       if (entry?.definition) cached(excerptsByTable, entry, () => []).push({ path, excerpt });
       else if (excerpt.name === undefined) {
-        const isEmpty = excerpt.runs.every(({ text }) => textOf(text).trim() === '');
-        return { ok: false, problem: message(isEmpty ? messages.empty : messages.noTable, { path }) };
+        return { ok: false, problem: whyNoTable({ path, excerpt }) };
       } else hasUnmatched ||= !isSystemSchema(excerpt.name.database);
     }
     if (hasUnmatched) warnings.push(message(messages.unmatched, { path }));
@@ -69,6 +70,14 @@ export function withSamples(schema: SqlSchema, files: readonly SplitFile[]): Res
       }),
     );
   return { ok: true, result: { ...schema, tables, warnings } };
+}
+
+/** Returns the refusal of a CSV or TSV that belongs to no table. Its header may be in another encoding. */
+function whyNoTable({ path, excerpt }: TableExcerpt): Message {
+  const fault = whyNotText(headerOf(excerpt).columns.join());
+  if (fault) return message(messages.located, { where: `${path}:1`, problem: fault.problem });
+  const isEmpty = excerpt.runs.every(({ text }) => textOf(text).trim() === '');
+  return message(isEmpty ? messages.empty : messages.noTable, { path });
 }
 
 /** Returns whether a file has rows of a table of the schema. */

@@ -3,6 +3,7 @@
 import { sum } from '../../../../base/collections/sum';
 import { message, tr } from '../../../../base/messages/message';
 import { abbreviatedList } from '../../../../base/messages/name-lists';
+import { whyNotText } from '../../../../base/text/bad-bytes';
 import { dayAt } from '../../../../base/units/day';
 import { daySeconds } from '../../../../base/units/factors';
 import { fileName } from '../../schema/order';
@@ -59,6 +60,8 @@ export function readHistoryFile(
   text: string,
   { dateOrder, columns = [], stores = [] }: ReadOptions = {},
 ): { readonly ok: true; readonly result: MeasuredHistory } | HistoryProblem {
+  const fault = whyNotText(text);
+  if (fault) return problemAt(fault.line, fault.problem.template);
   const table = readTimeTable(text, dateOrder);
   if ('problem' in table) return table;
   const notes = keptNotesOf(table);
