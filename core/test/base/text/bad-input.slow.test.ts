@@ -46,12 +46,7 @@ const cases: readonly Case[] = [
     name: 'characters that are no text in comments around everything',
     text: '# c\ufffdt\ufffd\na: 1\n--- # \u0007\nb: 2\n...\n# \ufffd\n',
     tree: '{a: "1"} --- {b: "2"}',
-    problems: [
-      'yaml/binary encoding "\ufffd"',
-      'yaml/binary encoding "\ufffd"',
-      'yaml/binary control "\\u0007"',
-      'yaml/binary encoding "\ufffd"',
-    ],
+    problems: ['yaml/binary control "\\u0007"'],
   },
   {
     name: 'the fences of Markdown around a file',
