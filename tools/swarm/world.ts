@@ -1,5 +1,5 @@
+import TinyQueue from 'tinyqueue';
 import { randomStream } from '#core/base/random';
-import { TimeQueue } from '#core/engines/elections/time-queue';
 import { propose, reportSnapshot } from '#core/engines/raft/commands';
 import { MessageType, newMessage, type RaftMessage } from '#core/engines/raft/message';
 import type { RaftNode } from '#core/engines/raft/node';
@@ -57,8 +57,10 @@ export class World implements Surroundings {
   contestUntil = 0;
   /** The last messages that may come again. */
   readonly sent: RaftMessage[] = [];
-  private readonly queue = new TimeQueue();
-  private readonly tasks = new Map<number, () => void>();
+  private readonly queue = new TinyQueue<{ time: number; id: number; run: () => void }>(
+    [],
+    (a, b) => a.time - b.time || a.id - b.id,
+  );
   private scheduled = 0;
 
   constructor(
@@ -122,9 +124,7 @@ export class World implements Surroundings {
   }
 
   later(delay: number, task: () => void): void {
-    const at = ++this.scheduled;
-    this.tasks.set(at, task);
-    this.queue.push(this.now + delay, at);
+    this.queue.push({ time: this.now + delay, id: ++this.scheduled, run: task });
   }
 
   /** The cuts that there are now heal, unless others have replaced them. */
@@ -222,13 +222,11 @@ export class World implements Surroundings {
   }
 
   private runUntil(end: number, done: () => boolean): boolean {
-    while (this.queue.nextTime <= end) {
-      this.now = this.queue.nextTime;
-      const at = this.queue.pop();
-      const task = this.tasks.get(at);
-      this.tasks.delete(at);
+    for (let task = this.queue.peek(); task && task.time <= end; task = this.queue.peek()) {
+      this.queue.pop();
+      this.now = task.time;
       if (++this.steps > maxSteps) fail('comes to rest', 'far more happens than was ever drawn');
-      task?.();
+      task.run();
       if (done()) return true;
     }
     this.now = end;

@@ -1,3 +1,4 @@
+import TinyQueue from 'tinyqueue';
 import type { RandomStream } from '../../base/random';
 import { propose } from '../raft/commands';
 import { createNode } from '../raft/create';
@@ -9,7 +10,6 @@ import type { RaftSettings } from '../raft/settings';
 import { campaign } from '../raft/tick';
 import { type ExtraMessage, TikvPeer } from '../raft/tikv/peer';
 import { type RaftstoreSettings, raftEngineSettings } from '../raft/tikv/settings';
-import { TimeQueue } from './time-queue';
 
 /** An uncontested election or a write completes within this many message hops. */
 const hopsToSettle = 10;
@@ -30,6 +30,14 @@ interface RunningPeer {
   isTickScheduled: boolean;
 }
 
+/** Something that a peer does at a later time. */
+interface Task {
+  readonly atMs: number;
+  readonly id: number;
+  readonly running: RunningPeer;
+  readonly run: () => void;
+}
+
 /**
  * Simulates one Region, message by message, on stores that fail and restart. A peer has the id of its store, and its
  * Raft node is driven as in TiKV. Disk writes take no time, and messages take `latencyMs`.
@@ -46,9 +54,8 @@ export class RegionGroup {
   private nowMs = 0;
   /** The cost of the simulation so far: the number of ticks and delivered messages. */
   events = 0;
-  /** The ids of the scheduled tasks by their time. `tasks` has the function of each id. */
-  private readonly queue = new TimeQueue();
-  private readonly tasks = new Map<number, () => void>();
+  /** The scheduled tasks. Of two with the same time, the one that was scheduled first runs first. */
+  private readonly queue = new TinyQueue<Task>([], (a, b) => a.atMs - b.atMs || a.id - b.id);
   private lastTaskId = 0;
   private readonly runningPeers = new Map<number, RunningPeer>();
   private readonly storages = new Map<number, MemoryStorage>();
@@ -199,13 +206,12 @@ export class RegionGroup {
 
   /** Runs events until `isDone` returns true. Returns false if it reaches `endMs` or the event limit first. */
   private run(endMs: number, isDone: () => boolean): boolean {
-    while (this.queue.nextTime <= endMs) {
+    for (let task = this.queue.peek(); task && task.atMs <= endMs; task = this.queue.peek()) {
       if (++this.events > maxEvents) return false;
-      this.nowMs = this.queue.nextTime;
-      const taskId = this.queue.pop();
-      const task = this.tasks.get(taskId);
-      this.tasks.delete(taskId);
-      task?.();
+      this.queue.pop();
+      this.nowMs = task.atMs;
+      // Drop tasks that were scheduled before the store stopped or restarted.
+      if (this.runningPeers.get(task.running.id) === task.running) this.runAndFlush(task.running, task.run);
       if (isDone()) return true;
     }
     this.nowMs = endMs;
@@ -239,12 +245,7 @@ export class RegionGroup {
   /** Runs `task` for a peer after `delayMs`, or never if that is infinite. */
   private schedule(delayMs: number, running: RunningPeer, task: () => void): void {
     if (!Number.isFinite(delayMs)) return;
-    const taskId = ++this.lastTaskId;
-    this.tasks.set(taskId, () => {
-      // Drop tasks that were scheduled before the store stopped or restarted.
-      if (this.runningPeers.get(running.id) === running) this.runAndFlush(running, task);
-    });
-    this.queue.push(this.nowMs + delayMs, taskId);
+    this.queue.push({ atMs: this.nowMs + delayMs, id: ++this.lastTaskId, running, run: task });
   }
 
   private scheduleTick(running: RunningPeer, inMs: number): void {
