@@ -5,6 +5,7 @@
 
 export { abbreviatedList } from '../base/messages/name-lists';
 export { statusAdvice, statusFile } from './actions/measuring/status-command';
+export { shellWord } from './actions/shell';
 export { type DifferencePhrase, phrasesOf } from './change/difference/phrases';
 export { bearingValues } from './conditions/ignored';
 export { capacityConditions, isShortage, lacksCapacity } from './conditions/shortage';

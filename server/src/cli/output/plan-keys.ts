@@ -1,9 +1,9 @@
 /** This module prints the keys of a plan file, for `help plan` and `explain KEY`. */
 
+import { shellWord } from '#core/answers';
 import { formatIn, groupBy, joinList, type Language, tr } from '#core/base';
 import { type KeyEntry, type KeyHelp, listPlanKeys } from '#core/input';
 import { wrapped } from '#core/model';
-import { quoteForShell } from '../command-line';
 import { maxLineWidth, twoColumnLines } from '../help';
 import type { Style } from '../style';
 
@@ -52,7 +52,7 @@ export function keyText(help: KeyHelp, style: Style, language: Language): string
     [...headLines(help, style), ...facts.flatMap(indented)],
     keyLines(help.keys),
     [style.strong(format(messages.inFile)), help.example.trimEnd().replace(/^/gm, '  ')],
-    [style.strong(format(messages.asFlag)), `  --set ${quoteForShell(help.set)}`],
+    [style.strong(format(messages.asFlag)), `  --set ${shellWord(help.set)}`],
   ]);
 }
 
