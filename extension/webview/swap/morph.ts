@@ -1,6 +1,9 @@
 /**
  * Runs inside a webview's page. It updates an element with minimal DOM changes, to keep the focus, the scroll
  * position and the hover state.
+ *
+ * The package `idiomorph` tells elements apart only by their tag and id. If a new element came before them, the focused
+ * button would get another action, another fold would be open, and typed text would move to another field.
  */
 
 /**

@@ -3,6 +3,9 @@
 /**
  * Returns the fewest insertions, deletions, replacements and swaps of adjacent letters that turn `a` into `b`. If that
  * exceeds `limit`, it may stop early and return any number above `limit`.
+ *
+ * The package `damerau-levenshtein` cannot stop early. It takes over twice as long to compare a misspelt setting with
+ * all known ones, which happens while the user types.
  */
 export function editDistance(a: string, b: string, limit = Number.POSITIVE_INFINITY): number {
   // Entry `j` of row `i` is the distance between the first `i` letters of `a` and the first `j` letters of `b`.

@@ -1,4 +1,7 @@
-/** Recognizes IP addresses and networks, as Go's package `net` does. */
+/**
+ * Recognizes IP addresses and networks, as Go's package `net` does. The package `ipaddr.js` differs from Kubernetes in
+ * both directions: it refuses `10.0.099.0/24`, and accepts `10.0.0/8` and `fe80::1%eth0/64`.
+ */
 
 /** Returns whether a text is an IPv4 or IPv6 range in CIDR notation. */
 export function isCidr(text: string): boolean {

@@ -22,6 +22,9 @@ import { withDeferredSignals } from './signals';
  * Replaces the content of a file atomically, by writing a temporary file and renaming it. Keeps the mode and the
  * owner, follows symbolic links, and creates missing folders. A pipe or a device is written directly, and a file with
  * hard links in place. Throws on I/O errors, and leaves the file unchanged in that case.
+ *
+ * The package `write-file-atomic` splits hard links, fails in a read-only folder, and puts a cut file in place if the
+ * disk takes only a part of it.
  */
 export async function writeFileAtomically(path: string, content: string | Uint8Array): Promise<void> {
   const oldStats = await stat(path).catch(() => undefined);

@@ -7,6 +7,9 @@ import { absolutePath } from './location';
 /**
  * Expands `*` and `?` in the operands, because Windows shells do not. The matches of each operand are sorted by name.
  * An operand is unchanged if it names a file or matches no file.
+ *
+ * The package `tinyglobby` takes the parentheses of a folder such as `prod (1)` for a pattern, and leaves out linked
+ * folders and dead links. A `check` would then skip files in silence.
  */
 export async function expandWildcards(operands: readonly string[], cwd: string): Promise<string[]> {
   const expanded: string[] = [];
