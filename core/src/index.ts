@@ -6,6 +6,7 @@
  * topology first.
  */
 
+import type { Language } from './base/messages/message';
 import { toEnd } from './base/steps';
 import { check as checkFiles } from './check/check';
 import { alerts as alertRules } from './commands/alerts';
@@ -17,7 +18,6 @@ import { linkFiles } from './commands/library/link-files';
 import { answerWith, finishingPreviews, openInput } from './commands/library/open';
 import { withOneEntryPerSource } from './commands/library/origins';
 import { overviewFor } from './commands/library/overview';
-import { publishedAnswer, withPublishedPreviews } from './commands/library/published';
 import { inOwnFiles } from './commands/library/set-findings';
 import { plainSize, sizeLazily } from './commands/library/size';
 import { surviveFor } from './commands/library/survive';
@@ -25,6 +25,7 @@ import type {
   AlertsOptions,
   ChangeOptions,
   CheckOptions,
+  CommonOptions,
   CompareOptions,
   DesignOptions,
   MaintenanceOptions,
@@ -45,6 +46,7 @@ import type { CheckResult } from './model/results/check-result';
 import type { DesignResult } from './model/results/design-result';
 import type { MaintenanceResult } from './model/results/maintenance-result';
 import type { NetworkResult } from './model/results/network/network-result';
+import type { Headline } from './model/results/outcome';
 import type { OverviewResult } from './model/results/overview/overview-result';
 import type { ChangeResult } from './model/results/proposal/change-result';
 import type { CompareResult } from './model/results/proposal/compare-result';
@@ -52,6 +54,7 @@ import type { SimulateResult, SurviveResult } from './model/results/results';
 import type { AlertsResult } from './model/results/size/alerts-result';
 import type { SizeResult } from './model/results/size-result';
 import type { WhyResult } from './model/results/why-result';
+import { withReason } from './present/screen';
 import { changeSummary } from './present/summaries/change';
 import { compareSummary } from './present/summaries/compare/summary';
 import { designSummary } from './present/summaries/design';
@@ -61,6 +64,7 @@ import { simulateSummary } from './present/summaries/simulate';
 import { sizeSummary } from './present/summaries/size';
 import { surviveSummary } from './present/summaries/survive';
 import { whySummary } from './present/summaries/why';
+import type { Summary } from './present/summary';
 import type { InputFile } from './workspace/files';
 
 export type * from './commands/library/types';
@@ -111,7 +115,7 @@ export function overview(
 /** Reports which failures a cluster survives, and the impact of the others. */
 export function survive(files: readonly InputFile[], options: SurviveOptions = {}): Outcome<SurviveResult> {
   const found = surviveFor('everything', files, options);
-  return publishedAnswer(found, options, surviveSummary);
+  return explained(found, options, surviveSummary);
 }
 
 /** Simulates one failure or a scenario file in virtual time. The same seed gives the same result. */
@@ -122,20 +126,25 @@ export function simulate(files: readonly InputFile[], options: SimulateOptions):
     options,
     (validOptions) =>
       answerWith(files, 'failures', validOptions, (opened, input) => {
-        const { onStep = () => {} } = withPublishedPreviews(validOptions, simulateSummary);
+        const { language } = validOptions;
+        const onStep = (share?: number, preview?: SimulateResult) =>
+          validOptions.onStep?.(
+            share,
+            preview && withReason(preview, simulateSummary(preview, { language }), language),
+          );
         const request = { ...validOptions, onStep: finishingPreviews(input, onStep) };
         return request.scenario === undefined
           ? simulateFailure(opened, { seed: 1, how: 'crash', fail: '', ...request })
           : simulateScenario(opened, request);
       }),
   );
-  return publishedAnswer(found, options, simulateSummary);
+  return explained(found, options, simulateSummary);
 }
 
 /** Calculates how many machines the workload in the cluster's plan needs. */
 export function size(files: readonly InputFile[], options: SizeOptions = {}): Outcome<SizeResult> {
   const found = sizeLazily(files, options, plainSize);
-  return publishedAnswer(found, options, sizeSummary);
+  return explained(found, options, sizeSummary);
 }
 
 /** Reports what the requests from each site wait on the network, what each link carries, and where the leaders belong. */
@@ -143,7 +152,7 @@ export function network(files: readonly InputFile[], options: NetworkOptions = {
   const found = call('network', [files], options, (validOptions) =>
     answerWith(files, 'capacity', validOptions, (opened) => networkOf(opened, validOptions)),
   );
-  return publishedAnswer(found, options, networkSummary);
+  return explained(found, options, networkSummary);
 }
 
 /** Says whether machines may be stopped on purpose, and packs them into waves with their commands. It runs nothing. */
@@ -154,7 +163,7 @@ export function maintenance(
   const found = call('maintenance', [files], options, (validOptions) =>
     answerWith(files, 'failures', validOptions, (opened) => planMaintenance(opened, validOptions)),
   );
-  return publishedAnswer(found, options, maintenanceSummary);
+  return explained(found, options, maintenanceSummary);
 }
 
 /** Makes alerting rules for Prometheus from the limits that `size` finds. */
@@ -169,7 +178,7 @@ export function why(files: readonly InputFile[], options: WhyOptions = {}): Outc
   const found = call('why', [files], options, (validOptions) =>
     answerWith(files, 'stores', validOptions, (opened) => explain(opened, validOptions)),
   );
-  return publishedAnswer(found, options, whySummary);
+  return explained(found, options, whySummary);
 }
 
 /**
@@ -196,9 +205,7 @@ export function design(
         : answer;
     },
   );
-  return publishedAnswer(found, options, (result, { language }) =>
-    designSummary(result, { language, input: [] }),
-  );
+  return explained(found, options, (result, { language }) => designSummary(result, { language, input: [] }));
 }
 
 /** Plans the steps from today's cluster to the wanted one. A refused change gives a result, not a `problem`. */
@@ -214,7 +221,7 @@ export function change(
       ),
     ),
   );
-  return publishedAnswer(found, options, (result, { language }) => changeSummary(result, language));
+  return explained(found, options, (result, { language }) => changeSummary(result, language));
 }
 
 /**
@@ -235,5 +242,17 @@ export function compare(
       return compared.ok ? { ok: true, result: plainComparison(compared.result.result) } : compared;
     },
   );
-  return publishedAnswer(found, options, (result, { language }) => compareSummary(result, language));
+  return explained(found, options, (result, { language }) => compareSummary(result, language));
+}
+
+/** Returns the answer with the reason that a screen shows below its headline. `summarize` is the command's summary. */
+function explained<Result extends { readonly outcome: Headline }>(
+  answer: Outcome<Result>,
+  options: CommonOptions | undefined,
+  summarize: (result: Result, options: { readonly language: Language }) => Summary,
+): Outcome<Result> {
+  if (!answer.ok) return answer;
+  const { result } = answer;
+  const language = options?.language ?? 'en';
+  return { ok: true, result: withReason(result, summarize(result, { language }), language) };
 }

@@ -117,9 +117,8 @@ export type {
 } from './results/size-result';
 export { recoveryOf } from './results/state';
 export { remarksOf, warningsBesideRemarks } from './results/statements/remark';
-export { fromRemarkedJson, toRemarkedJson } from './results/statements/transport';
 export type { DiskAccount } from './results/symptom';
-export { assumesId, isWorse, trouble, verdictOf, verdictSentence } from './results/verdict';
+export { assumedText, assumesId, isWorse, trouble, verdictOf, verdictSentence } from './results/verdict';
 export type { WhyResult } from './results/why-result';
 export { padEnd, padStart, shortened, width, wrapped } from './results/width';
 export { componentNames, countedName, scopeName } from './sizing/components';

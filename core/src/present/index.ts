@@ -27,6 +27,7 @@ export {
   type ScreenLine,
   stepNumbers,
   type TitledPart,
+  withReason,
 } from './screen';
 export { changeSummary } from './summaries/change';
 export { compareKeyFigures } from './summaries/compare/key-figures';

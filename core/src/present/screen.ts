@@ -1,5 +1,6 @@
 /** Composes a screen from a summary. The terminal, Markdown, hovers and the report only draw what it returns. */
 
+import { withFields } from '../base/collections/lazy-fields';
 import { type Language, message, render, type Template, tr, type Wording } from '../base/messages/message';
 import { listOf, punctuation } from '../base/messages/punctuation';
 import type { NextStep } from '../model/results/next-step';
@@ -122,6 +123,17 @@ export function reasonOf(summary: Summary, language: Language): string {
   return [...chooseStatements(summary).shown]
     .flatMap(({ part, text }) => (part === 'reason' ? worded(text, language) : []))
     .join(punctuation(language).sentence);
+}
+
+/** Returns the answer with `outcome.reason`, which the library and the JSON have. */
+export function withReason<Result extends { readonly outcome: Headline }>(
+  result: Result,
+  summary: Summary,
+  language: Language,
+): Result {
+  const reason = reasonOf(summary, language);
+  const { status, headline, ...rest } = result.outcome;
+  return withFields(result, { outcome: { status, headline, ...(reason && { reason }), ...rest } });
 }
 
 /** Adds a full stop to a headline or a clause, unless it ends a sentence already. */

@@ -4,6 +4,7 @@ import { change, survive } from '#core/index';
 import { describeCluster } from '#core/model/description/describe';
 import { domainOf } from '#core/model/description/nodes';
 import { size } from '../lazy-size/library';
+import { stated } from '../stated';
 
 const zone = 'topology.kubernetes.io/zone';
 const spread = `topologySpreadConstraints: [{ topologyKey: ${zone} }]`;
@@ -112,7 +113,7 @@ describe('the zones of Pods', () => {
       assert.ok(answer.ok);
       const { outcome } = answer.result;
       assert.deepEqual(
-        [outcome.status, assumed.test(outcome.assumes ?? '')],
+        [outcome.status, assumed.test(stated(outcome, 'assumes'))],
         [status, isAssumed],
         outcome.headline,
       );

@@ -1,8 +1,8 @@
 import { lazyFields, withFields } from '#core/base/collections/lazy-fields';
 import { call } from '#core/commands/library/call';
 import { answerWith } from '#core/commands/library/open';
-import { published } from '#core/commands/library/published';
 import { size as wholeSize } from '#core/index';
+import { reasonOf } from '#core/present/screen';
 import { sizeSummary } from '#core/present/summaries/size';
 import { size as lazySize } from './command';
 
@@ -17,7 +17,7 @@ export const size: typeof wholeSize = (files, options = {}) => {
   const { language = 'en' } = options;
   // The summary reads the remedies, so the reason is as costly as the headline.
   const reason = lazyFields({
-    reason: () => published(result, sizeSummary(result, { language }), language).outcome.reason,
+    reason: () => reasonOf(sizeSummary(result, { language }), language) || undefined,
   });
   return { ok: true, result: withFields(result, { outcome: withFields(result.outcome, reason) }) };
 };

@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { check, simulate, survive, why } from '#core/index';
 import { runs } from '../../../tools/mocha/runs';
 import { size } from '../lazy-size/library';
+import { stated } from '../stated';
 
 type Texts = Readonly<Record<string, string>>;
 const filesOf = (texts: Texts) => Object.entries(texts).map(([path, text]) => ({ path, text }));
@@ -130,7 +131,7 @@ describe('an answer says what it covers', () => {
 
   it('if a name stands for several racks', () => {
     assert.match(
-      `${resultOf(simulate(files, { fail: 'rack=r2' })).remarks}`,
+      stated(resultOf(simulate(files, { fail: 'rack=r2' })), 'namesakes'),
       /3 locations.*zone=sh-1\/rack=r2/,
     );
   });
@@ -146,7 +147,7 @@ describe('an answer says what it covers', () => {
   it('if the zone of the leaders fails', () => {
     const sql =
       'CREATE PLACEMENT POLICY p LEADER_CONSTRAINTS="[+zone=sh-1]"; ALTER TABLE t PLACEMENT POLICY=p;';
-    const { remarks } = resultOf(simulate([...files, { path: 'p.sql', text: sql }], { fail: 'zone=sh-1' }));
-    assert.match(`${remarks}`, /leaders end up in sh-2 \(\d+ %\) and sh-3/);
+    const result = resultOf(simulate([...files, { path: 'p.sql', text: sql }], { fail: 'zone=sh-1' }));
+    assert.match(stated(result, 'leaders'), /leaders end up in sh-2 \(\d+ %\) and sh-3/);
   });
 });

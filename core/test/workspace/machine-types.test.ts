@@ -10,6 +10,7 @@ import { withPlanEntries } from '#core/input/formats/plan/entries';
 import type { InputFile } from '#core/workspace/files';
 import { type Proposal, proposalOf } from '#core/workspace/proposal/proposal';
 import { opened } from '../commands/what-if/tried';
+import { stated } from '../stated';
 
 const gib = 2 ** 30;
 const topology = `pd_servers: [{ host: p1 }, { host: p2 }, { host: p3 }]
@@ -215,9 +216,6 @@ describe('advice on a volume that is too slow', () => {
   it('names ARM cores and an assumed speed', () => {
     const answer = size(writing('type: m7g.4xlarge, disk: 2 TB'), { language: 'en' });
     assert.ok(answer.ok);
-    assert.match(
-      answer.result.measuredNotes?.join() ?? '',
-      /as fast as m7g\.4xlarge allows.*m7g\.4xlarge are ARM cores/,
-    );
+    assert.match(stated(answer.result), /as fast as m7g\.4xlarge allows.*m7g\.4xlarge are ARM cores/s);
   });
 });

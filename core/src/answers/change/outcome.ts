@@ -3,7 +3,7 @@
 import { localized, type Message, message, render, tr, withoutRepeats } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
 import { asClause } from '../../base/messages/punctuation';
-import { type Unrendered, unpublished } from '../../base/messages/rendered';
+import type { Unrendered } from '../../base/messages/rendered';
 import { isTiKV } from '../../input/cluster/cluster';
 import { knowsFill } from '../../model/disks/account/known-fill';
 import { fitsHeadline } from '../../model/results/outcome';
@@ -45,7 +45,7 @@ const messages = {
   sentence: tr('{due}.'),
 };
 
-type Verdict = Unrendered<Pick<ChangeResult, 'outcome' | typeof unpublished>>;
+type Verdict = Unrendered<Pick<ChangeResult, 'outcome' | 'statements'>>;
 
 /** Returns the verdict of a change, with a remark for each condition that does not hold. `length` is its steps and their time. */
 export function changeVerdict(
@@ -59,7 +59,7 @@ export function changeVerdict(
   if (refused)
     return {
       outcome: verdictOf([{ what: 'order', trouble: trouble('failed', message(messages.refused)) }], []),
-      [unpublished]: [{ id: 'refused', topic: 'order', part: 'reason', rank: 'vital', text: refused.reason }],
+      statements: [{ id: 'refused', topic: 'order', part: 'reason', rank: 'vital', text: refused.reason }],
     };
   const removesTikv =
     difference.removed.filter(isTiKV).length > difference.added.filter(isTiKV).length ||
@@ -174,7 +174,7 @@ export function changeVerdict(
   const allWell = remarkOf('service', message(steps.length === 0 ? messages.same : messages.serves));
   return {
     outcome: verdictOf(conditions, [headline]),
-    [unpublished]: remarks.length > 0 ? remarks : [allWell],
+    statements: remarks.length > 0 ? remarks : [allWell],
   };
 }
 

@@ -2,7 +2,7 @@
 
 import type { Wording } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
-import { type Unrendered, unpublished } from '../../base/messages/rendered';
+import type { Unrendered } from '../../base/messages/rendered';
 import type { Remark, Topic } from '../../model/results/statements/remark';
 import type { Obstacle, WhyResult } from '../../model/results/why-result';
 
@@ -71,10 +71,10 @@ export function obstaclePoints(obstacle: Unrendered<Obstacle> | undefined): Diag
 export function verdictFields({
   ok,
   points,
-}: Diagnosis): Pick<Unrendered<WhyResult>, 'verdict' | typeof unpublished> {
-  return { verdict: { ok, sentence: paragraph(points.map(({ text }) => text)) }, [unpublished]: points };
+}: Diagnosis): Pick<Unrendered<WhyResult>, 'verdict' | 'statements'> {
+  return { verdict: { ok, sentence: paragraph(points.map(({ text }) => text)) }, statements: points };
 }
 
 export function pointsOf(result: Unrendered<WhyResult>): readonly DiagnosisPoint[] {
-  return result[unpublished] ?? [];
+  return result.statements ?? [];
 }

@@ -3,7 +3,7 @@
 import { sum } from '../../base/collections/sum';
 import { type Language, message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
-import { rendered, type Unrendered, unpublished } from '../../base/messages/rendered';
+import { rendered, type Unrendered } from '../../base/messages/rendered';
 import { type Result, refused } from '../../base/result';
 import { printDuration } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
@@ -122,7 +122,7 @@ function resultOf(findings: MaintenanceFacts): Unrendered<MaintenanceResult> {
       }),
       ...assumptionsOf({ main, others }),
     ],
-    [unpublished]: maintenanceRemarks(findings, precautionsOf(work)),
+    statements: maintenanceRemarks(findings, precautionsOf(work)),
   };
 }
 

@@ -9,7 +9,7 @@ import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import { partName } from '../../model/results/names';
 import { type OutcomeStatus, statusMarks } from '../../model/results/outcome';
-import { verdictOf } from '../../model/results/verdict';
+import { assumedText, verdictOf } from '../../model/results/verdict';
 import { doubtOf } from './findings';
 import { machinesOf } from './machines';
 import { stopChecks } from './outcome';
@@ -63,7 +63,9 @@ export function* judgingTakeDowns(
     const checks = stopChecks({ judge, doubt, kind }, [stop], (status, why) => [
       message(answers[status], { why }),
     ]);
-    const { status, conditions, assumes } = verdictOf(checks, [message(answers.ok)]);
+    const verdict = verdictOf(checks, [message(answers.ok)]);
+    const { status, conditions } = verdict;
+    const assumes = assumedText(verdict);
     const why = conditions.find((one) => one.status === status)?.reason ?? '';
     const notes = [
       // Changefeeds move only if the cluster still serves.

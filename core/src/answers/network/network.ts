@@ -11,7 +11,6 @@ import { asLikely, type FailedDomain } from '../../model/description/failures/fa
 import { outrankedVariables } from '../../model/description/settings/outranked-variables';
 import { closeReadsProblem, networkAssumptionsOf } from '../../model/network/assumptions';
 import { hopsOf, type Leg, type RequestKind, roundsOf } from '../../model/network/hops';
-import { unusedEntryMessage } from '../../model/network/link-names';
 import { linkName } from '../../model/network/links';
 import { type Network, withNodesDown } from '../../model/network/network';
 import { isServing, meanWaitsOf } from '../../model/network/waits';
@@ -71,7 +70,6 @@ export function networkAnswer(described: Description, down: readonly FailedDomai
   const headlines = serves ? waitHeadlines(network, down) : [];
   const [sentence] = headlines;
   const siteCount = network.sites.all.length;
-  const remarks = networkRemarks(described, network, serves);
   const answer: NetworkAnswer = {
     schema: 'regionwise/network/1',
     outcome: verdictOf([...ofService, ...linkChecks(described, network, serves)], headlines),
@@ -98,12 +96,7 @@ export function networkAnswer(described: Description, down: readonly FailedDomai
         bandwidth: link.bandwidth ?? null,
         use: serves ? (use ?? null) : null,
       })),
-    // A screen names the unused entries among the ignored values.
-    notes: [
-      ...network.links.unused.map((unused) => unusedEntryMessage(network, unused)),
-      ...remarks.textsOf('notes'),
-    ],
-    ...remarks.field,
+    statements: networkRemarks(described, network, serves),
     assumptions: [
       ...networkAssumptionsOf(serves ? network : described.network),
       ...described.commonAssumptions,
@@ -128,18 +121,18 @@ function networkRemarks(described: Description, network: Network, serves: boolea
     name === replicaReadVariable ? sentence : [],
   );
   // biome-ignore format: a table
-  return remarksFrom<'notes'>([
-    { id: 'not-serving', topic: 'waits', part: 'reason', rank: 'main', keys: [], texts: [!serves && message(messages.notServing)] },
-    { id: 'leaders', topic: 'leaders', part: 'reason', rank: 'main', keys: [], texts: [serves && siteCount > 1 && ofLeaders] },
-    { id: 'read-hops', topic: 'waits:read', part: 'why', rank: 'main', keys: [], texts: [serves && message(messages.readHops, roundTripsOf('read', network))] },
-    { id: 'write-hops', topic: 'waits:write', part: 'why', rank: 'main', keys: [], texts: [serves && message(messages.writeHops, roundTripsOf('write', network))] },
-    { id: 'close-reads', topic: 'waits:replicas', part: 'also', rank: 'main', keys: ['notes'], texts: serves ? closeReadsProblem(network) : [] },
-    { id: 'outranked', topic: 'waits:mode', part: 'assumed', rank: 'main', keys: ['notes'], texts: outranked },
-    { id: 'few-servers', topic: 'load', part: 'todo', rank: 'vital', keys: ['notes'], texts: [overload && paragraph([overload.sentence, message(messages.addServers)])] },
-    { id: 'one-site', topic: 'zones', part: 'reason', rank: 'main', keys: ['notes'], texts: [siteCount === 1 && message(messages.oneSite)] },
-    { id: 'many-sites', topic: 'count:sites', part: 'also', rank: 'main', keys: ['notes'], texts: [siteCount > maxListedSites && message(messages.tooMany, { count: siteCount, most: maxListedSites })] },
-    { id: 'no-tidb', topic: 'tidb:unlisted', part: 'assumed', rank: 'main', keys: ['notes'], texts: [nodes.every(({ role }) => role !== 'tidb') && message(messages.noTidb)] },
-    { id: 'mean', topic: 'waits:mean', part: 'assumed', rank: 'main', keys: [], texts: [serves && count > 1 && application.standing !== 'stated' && message(messages.mean, { count })] },
+  return remarksFrom([
+    { id: 'not-serving', topic: 'waits', part: 'reason', rank: 'main', texts: [!serves && message(messages.notServing)] },
+    { id: 'leaders', topic: 'leaders', part: 'reason', rank: 'main', texts: [serves && siteCount > 1 && ofLeaders] },
+    { id: 'read-hops', topic: 'waits:read', part: 'why', rank: 'main', texts: [serves && message(messages.readHops, roundTripsOf('read', network))] },
+    { id: 'write-hops', topic: 'waits:write', part: 'why', rank: 'main', texts: [serves && message(messages.writeHops, roundTripsOf('write', network))] },
+    { id: 'close-reads', topic: 'waits:replicas', part: 'also', rank: 'main', texts: serves ? closeReadsProblem(network) : [] },
+    { id: 'outranked', topic: 'waits:mode', part: 'assumed', rank: 'main', texts: outranked },
+    { id: 'few-servers', topic: 'load', part: 'todo', rank: 'vital', texts: [overload && paragraph([overload.sentence, message(messages.addServers)])] },
+    { id: 'one-site', topic: 'zones', part: 'reason', rank: 'main', texts: [siteCount === 1 && message(messages.oneSite)] },
+    { id: 'many-sites', topic: 'count:sites', part: 'also', rank: 'main', texts: [siteCount > maxListedSites && message(messages.tooMany, { count: siteCount, most: maxListedSites })] },
+    { id: 'no-tidb', topic: 'tidb:unlisted', part: 'assumed', rank: 'main', texts: [nodes.every(({ role }) => role !== 'tidb') && message(messages.noTidb)] },
+    { id: 'mean', topic: 'waits:mean', part: 'assumed', rank: 'main', texts: [serves && count > 1 && application.standing !== 'stated' && message(messages.mean, { count })] },
   ]);
 }
 

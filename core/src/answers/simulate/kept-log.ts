@@ -31,13 +31,13 @@ export function keptLogOf({ stage, described }: Ending, fillsDisk: boolean): Wri
 }
 
 /** Returns the remarks on the size of the log, on what to do if it has filled a disk, and on when it will fill one. */
-export function keptLogRemarks(ending: Ending, keptLog: WritesResult['keptLog']): RemarkRow<'notes'>[] {
+export function keptLogRemarks(ending: Ending, keptLog: WritesResult['keptLog']): RemarkRow[] {
   if (keptLog === undefined) return [];
   const { store, bytes, fillsDisk } = keptLog;
   const storeIndex = ending.described.stores.findIndex(({ node }) => node.id === store);
   const isNotable = fillsDisk || bytes >= notableShare * ending.stage.world.capacityOf(storeIndex);
   const fullMs = laterFullMs(ending);
-  const listed = { keys: ['notes'], rank: 'main' } as const;
+  const listed = { rank: 'main' } as const;
   return [
     {
       ...listed,

@@ -5,7 +5,7 @@
 
 import { message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
-import { type Unrendered, unpublished } from '../../base/messages/rendered';
+import type { Unrendered } from '../../base/messages/rendered';
 import { asLikely } from '../../model/description/failures/failed-domain';
 import { resolveFailure } from '../../model/description/failures/failure-domain';
 import { type AnswerOutcome, headlineOf } from '../../model/results/outcome';
@@ -66,7 +66,7 @@ export function withKnownMarks(likely: Simulation, known: Simulation, script: Sc
   const outcome = mergedOutcome(likely.outcome, known.outcome, knownHasLikelyHeadline);
   return {
     ...likely,
-    [unpublished]: [guessRemark, ...(likely[unpublished] ?? [])],
+    statements: [guessRemark, ...(likely.statements ?? [])],
     ...(likely.cut && { cut: { ...likely.cut, sites: withoutOkMarks(likely.cut.sites) } }),
     ...(script.withLikely && {
       likely: {

@@ -42,18 +42,17 @@ const messages = {
 };
 
 /** A remark that says how the figures come about. */
-function whyRow(id: string, topic: Topic, ...texts: RemarkRow<string>['texts']): RemarkRow<string> {
-  return { id, topic, part: 'why', rank: 'main', keys: [], texts };
+function whyRow(id: string, topic: Topic, ...texts: RemarkRow['texts']): RemarkRow {
+  return { id, topic, part: 'why', rank: 'main', texts };
 }
 
-/** Returns all remarks, in the order of a screen. `ofWrites` and `ofTiflash` are those that their results list. */
+/** Returns all remarks, in the order of a screen. */
 export function simulationRemarks(
   ending: Ending,
   figures: SimulationFigures,
   maxSafeFill: number | undefined,
-  { ofWrites, ofTiflash }: Readonly<Record<'ofWrites' | 'ofTiflash', readonly RemarkRow<string>[]>>,
+  { ofWrites, ofTiflash }: Readonly<Record<'ofWrites' | 'ofTiflash', readonly RemarkRow[]>>,
 ) {
-  const listed = { keys: ['remarks'] } as const;
   const blockedBy = figures.operations.find((one) => one.blockedBy !== null)?.blockedBy ?? undefined;
   const faults = faultMessages(ending);
   const isOutOfSpace = ending.failures.some((one) => one.isOutOfSpace);
@@ -73,7 +72,7 @@ export function simulationRemarks(
       : stage.periods.flatMap((one) => analyticsDuring(script.start, one) ?? [])[0];
   // The times of a simulation do not grow with the Regions that wake at once.
   const many = manyRegionsOf(script.described.source.cluster, () => script.described);
-  return remarksFrom<string>([
+  return remarksFrom([
     { ...whyRow('survival', 'quorums', survivalMessage(ending)), rank: 'detail' },
     { ...whyRow('recovered', 'lost-data', recovery.length > 0 && paragraph(recovery)), rank: 'vital' },
     {
@@ -93,25 +92,22 @@ export function simulationRemarks(
     whyRow('tiflash-serves', 'tiflash:cause', servingTiflash?.sentence),
     {
       ...whyRow('lowered-fill', 'data:fill', ...loweredFillRemarks(ending, maxSafeFill)),
-      ...listed,
       part: 'assumed',
     },
     { ...whyRow('placeholder', 'growth:placeholder', placeholderRemark(ending)), rank: 'detail' },
-    { ...whyRow('link', 'links:speed', ...linkRemarks(ending)), ...listed },
-    { ...whyRow('no-reserve', 'disks:reserve', isOutOfSpace && message(messages.outOfSpace)), ...listed },
+    whyRow('link', 'links:speed', ...linkRemarks(ending)),
+    whyRow('no-reserve', 'disks:reserve', isOutOfSpace && message(messages.outOfSpace)),
     {
       ...whyRow('namesakes', 'zones:names', ...namesakeRemarks(ending)),
-      ...listed,
       part: 'also',
       rank: 'vital',
     },
     {
       ...whyRow('many-regions', 'regions', many?.severity === 'warning' && many.text),
-      ...listed,
       part: 'also',
       status: 'warning',
     },
-    { ...whyRow('leaders', 'leaders', ...leaderRemarks(ending, figures.stores)), ...listed },
+    whyRow('leaders', 'leaders', ...leaderRemarks(ending, figures.stores)),
   ]);
 }
 

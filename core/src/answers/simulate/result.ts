@@ -19,6 +19,7 @@ import { isLikelyOverload } from '../../model/results/overload';
 import type { SimulateResult } from '../../model/results/results';
 import { troublesOf } from '../../model/results/simulation/likely';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
+import { remarksFrom } from '../../model/results/statements/remark';
 import { isWorse, verdictSentence } from '../../model/results/verdict';
 import { highestSafeFill } from '../../simulator/pd/assumed-fill';
 import { evenLeaders } from '../../simulator/pd/even-leaders';
@@ -121,7 +122,7 @@ export function simulationResultOf(
     ...(client.slowdown ? [client.slowdown.sentence] : []),
     ...partialFailureMessages(ending),
     ...lossMessages(ending, maxSafeFill),
-    ...(s3?.tiflash.notes ?? []),
+    ...remarksFrom(s3?.remarks ?? []).map(({ text }) => text),
     ...replicationMessages(ending),
     ...writeMessages(ending, writesResult, stores),
     ...loadMessages(load),
@@ -207,17 +208,15 @@ export function simulationResultOf(
     objectives,
     next: withoutRepeatedSetup([...nextStepsOf(ending), ...triedSteps]),
   };
-  const { field, textsOf } = simulationRemarks(ending, result, maxSafeFill, {
+  const statements = simulationRemarks(ending, result, maxSafeFill, {
     ofWrites: writesResult ? writeRemarks(ending, writesResult.writes) : [],
     ofTiflash: s3?.remarks ?? [],
   });
-  const remarks = textsOf('remarks');
   return withOutageFirst(
     {
       ...result,
-      ...(remarks.length > 0 && { remarks }),
       ...(likely && { likely }),
-      ...field,
+      statements,
       verdict,
       outcome,
     },

@@ -9,7 +9,7 @@ import { goesDownWhenFull } from '../../model/disks/account/limits';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
 import type { WritesResult, WrittenResult } from '../../model/results/simulation/writes-result';
-import { type RemarkRow, remarksFrom } from '../../model/results/statements/remark';
+import type { RemarkRow } from '../../model/results/statements/remark';
 import type { RefusingLimit } from '../../simulator/writes/flows';
 import type { Ending } from './ending';
 import { growthHeadline, growthLimit, type WritesHeadline } from './growth';
@@ -138,7 +138,6 @@ export function writesResultOf(ending: Ending): Unrendered<WrittenResult> | unde
       : blamesLog.full && earliest([refusesAtMs]) === fullMs,
   );
   const keptLog = keptLogOf(ending, fillsDisk);
-  const notes = remarksFrom(listedRemarks(ending, { keptLog, fullMs })).textsOf('notes');
   return {
     series: stage.writing.series(),
     writes: {
@@ -152,7 +151,6 @@ export function writesResultOf(ending: Ending): Unrendered<WrittenResult> | unde
           ? null
           : { table: hot.range.part.table, store: described.stores[hot.storeIndex]?.node.id ?? '' },
       ...(keptLog && { keptLog }),
-      ...(notes.length > 0 && { notes }),
       ...(growth && { growth }),
     },
     splits: Math.round(pieces.splits),
@@ -290,17 +288,21 @@ export function writesHeadline(
 /** Old versions of rows are named as a cause of low space only if they take this fraction of all disk space. */
 const notableShare = 0.1;
 
-/** Returns the remarks that `writes.notes` lists. */
-function listedRemarks(
+/** Returns all remarks on the writes: why a table is hot, when deleted data frees its space, and what fills the disks. */
+export function writeRemarks(
   ending: Ending,
-  { keptLog, fullMs }: { readonly keptLog?: WritesResult['keptLog']; readonly fullMs: number | null },
-): RemarkRow<'notes'>[] {
+  { hot, keptLog, fullMs }: Unrendered<WritesResult>,
+): RemarkRow[] {
   const isTextbook = ending.script.start.demand.subject.plan?.profile?.value === 'textbook';
   const goesDown = fullMs !== null && goesDownWhenFull(ending.described);
-  const listed = { keys: ['notes'], rank: 'main' } as const;
+  const why = { part: 'why', rank: 'main' } as const;
+  const isDeleted =
+    unreclaimedBytes(ending) > 0 || Boolean(ending.stage.writing?.writes.garbage.freed.length);
+  const space = compactionNotes(ending).length > 0 ? messages.untilCompacted : messages.untilCollected;
   return [
+    { ...why, id: 'hot-table', topic: 'hot-region', texts: [hot !== null && hotTableMessage(ending, hot)] },
+    { ...why, id: 'space', topic: 'disks:deleted', texts: [isDeleted && message(space)] },
     {
-      ...listed,
       id: 'goes-down',
       topic: 'disks:down',
       part: 'also',
@@ -308,29 +310,15 @@ function listedRemarks(
       texts: [goesDown && message(messages.noReserve)],
     },
     ...keptLogRemarks(ending, keptLog),
-    { ...listed, id: 'old-versions', topic: 'disks:versions', part: 'why', texts: oldVersionNotes(ending) },
-    { ...listed, id: 'compact', topic: 'disks:compact', part: 'todo', texts: compactionNotes(ending) },
+    { ...why, id: 'old-versions', topic: 'disks:versions', texts: oldVersionNotes(ending) },
+    { ...why, id: 'compact', topic: 'disks:compact', part: 'todo', texts: compactionNotes(ending) },
     {
-      ...listed,
+      ...why,
       id: 'profile',
       topic: 'data:profile',
       part: 'assumed',
       texts: [isTextbook && message(messages.profile)],
     },
-  ];
-}
-
-/** Returns all remarks on the writes: why a table is hot, when deleted data frees its space, and the notes. */
-export function writeRemarks(ending: Ending, writes: Unrendered<WritesResult>): RemarkRow<'notes'>[] {
-  const { hot } = writes;
-  const why = { keys: [], part: 'why', rank: 'main' } as const;
-  const isDeleted =
-    unreclaimedBytes(ending) > 0 || Boolean(ending.stage.writing?.writes.garbage.freed.length);
-  const space = compactionNotes(ending).length > 0 ? messages.untilCompacted : messages.untilCollected;
-  return [
-    { ...why, id: 'hot-table', topic: 'hot-region', texts: [hot !== null && hotTableMessage(ending, hot)] },
-    { ...why, id: 'space', topic: 'disks:deleted', texts: [isDeleted && message(space)] },
-    ...listedRemarks(ending, writes),
   ];
 }
 

@@ -1,4 +1,4 @@
-/** Lists the remarks of `size` that several keys of its JSON hold. A new remark is one row here. */
+/** Lists the remarks of `size`. A new remark is one row here. */
 
 import type { Wording } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
@@ -37,9 +37,6 @@ import type { QueryDoubt } from './verdict/query-cost';
 import { throttleNotes } from './verdict/throttle-notes';
 import { armNotes, volumeNotes } from './verdict/type-notes';
 
-type Key = 'notes' | 'premises' | 'measuredNotes' | 'manyRegions' | 'plannedLoss';
-type Row = RemarkRow<Key>;
-
 const queryGuessId = 'query-guess';
 
 /** Returns true if `queryCost.doubt` gives the same advice to measure as the guess of the verdict. */
@@ -49,7 +46,7 @@ export function isGuessDoubted(result: Pick<SizeResult, 'outcome'> & Remarked): 
   );
 }
 
-/** Returns the list of remarks, and the keys of the JSON that it fills. `problem` says why no count is enough. */
+/** Returns the remarks, and the two that have their own keys. `problem` says why no count is enough. */
 export function sizeRemarks(
   described: Description,
   orders: readonly Order[],
@@ -57,29 +54,28 @@ export function sizeRemarks(
   found: Pick<SizeResult, 'remedies' | 'recommended'>,
   problem: Wording | undefined,
   queryDoubt: QueryDoubt | undefined,
-): Unrendered<Remarked & Pick<SizeResult, Key>> {
+): Unrendered<Pick<SizeResult, 'statements' | 'manyRegions' | 'plannedLoss'>> {
   const { cluster } = described.demand.subject;
   const volumes = volumeNotes(cluster, orders);
   const many = manyRegionsOf(cluster, () => described);
   const planned = problem ? undefined : plannedLossOf(described, orders, horizon);
-  const warning = (id: string, topic: Topic, rank: Rank, texts: Row['texts'], key: Key = 'notes'): Row => ({
+  const warning = (id: string, topic: Topic, rank: Rank, texts: RemarkRow['texts']): RemarkRow => ({
     id,
     topic,
     part: 'also',
     rank,
     status: 'warning',
-    keys: [key],
     texts,
   });
-  const note = (id: string, part: Row['part'], texts: Row['texts'], ...keys: Key[]): Row => ({
+  const note = (id: string, part: RemarkRow['part'], texts: RemarkRow['texts']): RemarkRow => ({
     id,
     topic: `measurements:${id}`,
     part,
     rank: 'main',
-    keys: ['measuredNotes', ...keys],
     texts,
   });
-  const { field, textsOf } = remarksFrom<Key>([
+  const manyRegions = many?.severity === 'warning' ? many.text : newTablesNote(described);
+  const statements = remarksFrom([
     warning('own-disks', 'disks:shared', 'vital', [ownDisksQuestion(described, orders, horizon)?.note]),
     warning('small-first-disk', 'disks:tiflash', 'main', smallFirstDiskNotes(cluster)),
     warning('little-memory', 'least-machines', 'main', littleMemoryNotes(cluster)),
@@ -89,19 +85,12 @@ export function sizeRemarks(
       ...speedNotes(described, diskSpeedMonths(orders, horizon)),
       status: 'unknown',
     },
-    warning(
-      'many-regions',
-      'regions',
-      'main',
-      [many?.severity === 'warning' ? many.text : newTablesNote(described)],
-      'manyRegions',
-    ),
+    warning('many-regions', 'regions', 'main', [manyRegions]),
     {
       id: 'planned-loss',
       topic: 'count:loss',
       part: 'assumed',
       rank: planned?.isZoneDearer ? 'main' : 'detail',
-      keys: ['plannedLoss'],
       texts: [planned?.text],
     },
     {
@@ -109,12 +98,11 @@ export function sizeRemarks(
       topic: 'regions:keys',
       part: 'why',
       rank: 'main',
-      keys: [],
       texts: [splitByKeysNote(described)],
     },
-    note('premise', 'assumed', measuredPremises(described, orders), 'premises'),
+    note('premise', 'assumed', measuredPremises(described, orders)),
     {
-      ...note('capacity', 'also', capacityNotes(cluster, orders, found), 'premises'),
+      ...note('capacity', 'also', capacityNotes(cluster, orders, found)),
       rank: 'vital',
       status: 'warning',
     },
@@ -123,13 +111,13 @@ export function sizeRemarks(
       'assumed',
       outrankedVariables(described).map(({ sentence }) => sentence),
     ),
-    ...limitingSettingsOf(described).map((setting): Row => {
+    ...limitingSettingsOf(described).map((setting): RemarkRow => {
       const { key, fact, advice, topic } = setting;
       const id = `limit-${key}`;
       const isRaised = found.remedies.some(({ changes }) => changes.some((change) => change.key === key));
       return advice && !isRaised && causesShortage(setting, orders)
         ? {
-            ...note(id, 'also', [advice], 'premises'),
+            ...note(id, 'also', [advice]),
             ...(topic && { topic }),
             rank: 'vital',
             status: 'warning',
@@ -154,7 +142,6 @@ export function sizeRemarks(
       topic: 'memory:caches',
       part: 'why',
       rank: 'main',
-      keys: [],
       texts: largeCacheNotes(described),
     },
     // The key `queryCost.doubt` has this text, followed by the advice.
@@ -163,19 +150,8 @@ export function sizeRemarks(
       topic: `cpu:${queryDoubt?.role}`,
       part: 'assumed',
       rank: 'main',
-      keys: [],
       texts: [queryDoubt?.guess],
     },
   ]);
-  const [notes, premises, measuredNotes] = (['notes', 'premises', 'measuredNotes'] as const).map(textsOf);
-  const [manyRegions] = textsOf('manyRegions');
-  const [plannedLoss] = textsOf('plannedLoss');
-  return {
-    ...field,
-    ...(plannedLoss && { plannedLoss }),
-    ...(premises?.length && { premises }),
-    ...(manyRegions && { manyRegions }),
-    ...(notes?.length && { notes }),
-    ...(measuredNotes?.length && { measuredNotes }),
-  };
+  return { statements, ...(planned && { plannedLoss: planned.text }), ...(manyRegions && { manyRegions }) };
 }

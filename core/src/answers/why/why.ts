@@ -3,7 +3,7 @@
 import { once } from '../../base/collections/remembered';
 import { type Language, type Message, message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
-import { rendered, type Unrendered, unpublished } from '../../base/messages/rendered';
+import { rendered, type Unrendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import type { Region } from '../../engines/placement/model/region';
 import { RegionIndex } from '../../engines/placement/schedulers/region-index';
@@ -329,7 +329,7 @@ class Question {
     return {
       ...result,
       verdict: { ok: false, sentence: paragraph(sentences) },
-      [unpublished]: isAnsweredByOutage
+      statements: isAnsweredByOutage
         ? []
         : hasHypotheticalFailure
           ? [point('listed', answerSentence)]

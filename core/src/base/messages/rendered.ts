@@ -17,9 +17,6 @@ export type Unrendered<T> = T extends string
     ? { [Key in keyof T]: Unrendered<T[Key]> }
     : T;
 
-/** The key of a field that is rendered and copied with its result, but that no JSON has. */
-export const unpublished = Symbol('unpublished');
-
 /** Returns the result with all its messages rendered. Parts without a message are not copied. */
 export function rendered<T>(result: NoInfer<Unrendered<T>>, language: Language): T {
   return renderAll(result, language) as T;
@@ -43,7 +40,7 @@ function renderAll(value: unknown, language: Language): unknown {
     if (copy === fields) copy = { ...fields };
     copy[key] = renderedField;
   }
-  return unpublished in value ? { ...copy, [unpublished]: renderAll(value[unpublished], language) } : copy;
+  return copy;
 }
 
 /**

@@ -7,7 +7,7 @@ import { bearingValues, ignoredRemarks } from '../../answers/conditions/ignored'
 import { expectedOf } from '../../answers/size/schedule/expected';
 import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { type Language, type Message, render, wordingKey } from '../../base/messages/message';
-import { rendered, type Unrendered, unpublished } from '../../base/messages/rendered';
+import { rendered, type Unrendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { Preview, type Steps } from '../../base/steps';
 import type { PlanFlags } from '../../generate/plan/flags';
@@ -95,8 +95,7 @@ export function* comparing(
   // The figures are cached, so the second pass adds only the change plans.
   if (versions.some(({ proposal }) => proposal.ok)) {
     const { result } = yield* comparingVersions(name, today, versions, options, 'figures');
-    const { [unpublished]: _, ...preview } = result;
-    yield new Preview(preview);
+    yield new Preview({ ...result, statements: [] });
   }
   return { ok: true, result: yield* comparingVersions(name, today, versions, options, 'change') };
 }
@@ -213,11 +212,10 @@ export function* comparingVersions(
         ? [{ ...goalSentence(today.result, opened.result, named), kind: 'assumption' }, ...limits]
         : limits;
     allLimits.push(notes);
-    const { lists, remarks: ownRemarks } = optionRemarks(
+    const ownRemarks = optionRemarks(
       compared.length,
       [...(version.notes ?? []), ...notes],
       [...ofGoal, ...(version.caveats ?? [])],
-      language,
     );
     // Several edits, or several options, may leave the same note.
     for (const remark of ownRemarks)
@@ -225,8 +223,7 @@ export function* comparingVersions(
     lastExplanation = explanation;
     const option = {
       name: version.name,
-      ...(edits && { edits, notes: [] }),
-      ...lists,
+      ...(edits && { edits }),
       ...shown(own),
       ...besideToday,
       ...gainsAndDrawbacks(differences, language),
@@ -270,7 +267,7 @@ export function* comparingVersions(
       outcome: verdict.outcome,
       ...amounts,
       options: compared,
-      [unpublished]: [...ofIgnored, ...reasons, ...rendered<readonly Remark[]>(remarks, language)],
+      statements: [...ofIgnored, ...reasons, ...rendered<readonly Remark[]>(remarks, language)],
     },
     today,
     versions,

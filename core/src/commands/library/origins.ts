@@ -4,7 +4,6 @@
  * that the user never sees.
  */
 
-import { unpublished } from '../../base/messages/rendered';
 import { LineIndex, type Position, type TextRange } from '../../base/text/tree/lines';
 import type { CheckedFile, CheckResult } from '../../model/results/check-result';
 import type { InputFile } from '../../workspace/files';
@@ -60,7 +59,7 @@ export function withOrigins<Data>(data: Data, origins: readonly FileOrigin[]): D
     const earlier = copies.get(value);
     if (earlier !== undefined && earlier.origin === origin) return earlier.copied;
     const locate = origin && locators.get(origin);
-    const entries = Object.entries(value).map(([key, item]): [PropertyKey, unknown] => {
+    const entries = Object.entries(value).map(([key, item]): [string, unknown] => {
       if (key === 'fixes' && (origin !== undefined || editsAnyPath(item, byPath))) return [key, []];
       if (locate !== undefined && key === 'range' && item?.start?.line !== undefined)
         return [key, locate(item)];
@@ -68,7 +67,6 @@ export function withOrigins<Data>(data: Data, origins: readonly FileOrigin[]): D
         return [key, locate({ start: item, end: item }).start];
       return [key, copy(item, origin)];
     });
-    if (unpublished in value) entries.push([unpublished, copy(value[unpublished], origin)]);
     const copied = Object.fromEntries(entries);
     copies.set(value, { origin, copied });
     return copied;

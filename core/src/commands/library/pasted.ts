@@ -6,7 +6,6 @@
 import { withFields } from '../../base/collections/lazy-fields';
 import { type Language, message, render, tr } from '../../base/messages/message';
 import { asClause } from '../../base/messages/punctuation';
-import { unpublished } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { parseFile } from '../../base/text/parse';
 import { absolute } from '../../base/text/tree/place';
@@ -205,7 +204,7 @@ function withWarnings<T extends Answered>(
   const outcome = remarks.length > 0 && result.outcome;
   return withFields(result, {
     warnings: [...warnings, ...lacked],
-    ...(outcome && { outcome: { ...outcome, [unpublished]: [...remarksOf(outcome), ...remarks] } }),
+    ...(outcome && { outcome: { ...outcome, statements: [...remarksOf(outcome), ...remarks] } }),
   });
 }
 

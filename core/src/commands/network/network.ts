@@ -36,7 +36,7 @@ function networkOf(
   const described = describeCluster(cluster, plan);
   const down = downDomains(described, options.down ?? []);
   if (!down.ok) return down;
-  const { notes, assumptions, ...answer } = networkAnswer(described, down.result);
+  const { assumptions, ...answer } = networkAnswer(described, down.result);
   const table = answer.application
     ? leaderTableOf(opened, networkWithout(described, down.result))
     : undefined;
@@ -49,6 +49,6 @@ function networkOf(
     afterLoss: down.result.length === 0 ? lossResult(afterLoss()) : null,
   }));
   const advice = isWhole && table && leaderAdviceOf(opened, table);
-  const result = { ...answer, leaders, ...(advice && { advice }), notes, assumptions };
+  const result = { ...answer, leaders, ...(advice && { advice }), assumptions };
   return { ok: true, result: rendered<NetworkResult>(result, options.language) };
 }

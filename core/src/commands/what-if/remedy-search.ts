@@ -9,7 +9,7 @@ import { withFields } from '../../base/collections/lazy-fields';
 import { once, remembered } from '../../base/collections/remembered';
 import { localized, type Message, message, render, tr, type Wording } from '../../base/messages/message';
 import { asClause, listOf, paragraph } from '../../base/messages/punctuation';
-import { rendered, unpublished } from '../../base/messages/rendered';
+import { rendered } from '../../base/messages/rendered';
 import { clusterErrors } from '../../check/analyse';
 import { horizonOf } from '../../input/formats/plan/period';
 import { isTrialCluster } from '../../input/formats/plan/trial-cluster';
@@ -151,7 +151,7 @@ export class RemedySearch {
       drawback: remedy.drawback,
       other: asClause(other?.remedy.title ?? ''),
     });
-    const words = { drawback: render(drawback, this.options.language), [unpublished]: undefined };
+    const words = { drawback: render(drawback, this.options.language), parts: undefined };
     return { ...chosen, remedy: withFields(remedy, words) };
   }
 
@@ -241,7 +241,7 @@ export class RemedySearch {
       ...(steps.some(({ givesUpSafety }) => givesUpSafety) && { givesUpSafety: true as const }),
       ...(memory.length > 0 &&
         rest.length > 0 && {
-          [unpublished]: { memory: wordsOf(memory, []), rest: wordsOf(rest, cautions) },
+          parts: { memory: wordsOf(memory, []), rest: wordsOf(rest, cautions) },
         }),
       remains: after.outcome.conditions.filter(isLackOfCapacity).map(({ reason = '' }) => reason),
     };

@@ -24,6 +24,7 @@ import { markOf } from '../../model/results/outcome';
 import type { SimulateResult } from '../../model/results/results';
 import { diskFill, hasKnownDisks, isInS3 } from '../../model/results/simulation/disk-fill';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
+import { remarksOf } from '../../model/results/statements/remark';
 import { absenceOutcome } from './absence-outcome';
 import { type CutOutcome, cutOutcomes, isNoticed } from './cut-outcomes';
 import { withEvenLeaders } from './even-leaders';
@@ -150,7 +151,8 @@ export function outcomesOf(
     }
     if (losesBucket && isInS3(store) && absence === undefined) {
       const text = format(messages.noBucket);
-      return { id, state: 'filling', text, detail: result.tiflash?.notes[0] ?? text };
+      const cause = remarksOf(result).find(({ topic }) => topic === 'tiflash:cause');
+      return { id, state: 'filling', text, detail: cause?.text ?? text };
     }
     if (!isUp)
       return { id, state: 'failed', text: format(messages.inState, { state: store.after.state }), detail };

@@ -15,6 +15,7 @@ export type MarkedRun = Pick<
   | 'lowSpaceRatio'
   | 'perhapsFailed'
   | 'series'
+  | 'statements'
   | 'stores'
   | 'tiflash'
   | 'writes'

@@ -223,7 +223,7 @@ function* searchDesigns(givenTask: Task): Steps<Designed> {
   const shared = yield* sharedLayout(wish, recommended);
   const sharedFound = written === 'shared' ? shared?.found : undefined;
   const sharedDesign = sharedFound && (yield* designOf('shared', task, sharedFound));
-  const { field, ...judgement } = yield* judgementOf(wish, recommended, recommended, {
+  const judgement = yield* judgementOf(wish, recommended, recommended, {
     instead,
     fewerStores: fewerDesign ? [fewerStoresOffer(fewerDesign, recommended)] : [],
     sharedMachines: shared ? [shared.offer] : [],
@@ -249,7 +249,6 @@ function* searchDesigns(givenTask: Task): Steps<Designed> {
     result: {
       ...earlyResult,
       ...judgement,
-      ...field,
       designs: [...designs, ...[marginDesign, fewerDesign, sharedDesign].flatMap((one) => one ?? [])],
       ...(written &&
         writtenDesign !== recommended &&
@@ -267,12 +266,9 @@ function* searchDesigns(givenTask: Task): Steps<Designed> {
   };
 }
 
-/** Returns `written` with the remarks on that design. They replace the others, because a screen shows that design. */
-function writtenFields(
-  name: Design['name'],
-  { field, offers: _, instead: __, ...judgement }: DesignJudgement,
-) {
-  return { ...field, written: { name, ...judgement } };
+/** Returns `written`, the verdict on the design whose files are written. The offers stay with the recommended one. */
+function writtenFields(name: Design['name'], { instead: _, ...judgement }: DesignJudgement) {
+  return { written: { name, ...judgement } };
 }
 
 /**
@@ -315,11 +311,7 @@ function* noDesign({ wish, search }: Task, attempt: DesignAttempt): Steps<Design
   const { language, horizon } = wish.options;
   const renderText = (one: Message) => render(one, language);
   const rejected = rejectedOf(wish, attempt.rejected);
-  const { field, instead, doubts, notes } = noDesignRemarks(
-    wish,
-    attempt.rejected,
-    yield* suggestWishChanges(wish, attempt, search),
-  );
+  const remarks = noDesignRemarks(wish, attempt.rejected, yield* suggestWishChanges(wish, attempt, search));
   return {
     schema,
     outcome: rendered(
@@ -334,10 +326,7 @@ function* noDesign({ wish, search }: Task, attempt: DesignAttempt): Steps<Design
     objectiveCosts: [],
     priceSources: priceSourcesOf(wish),
     rejected,
-    instead,
-    doubts,
-    notes,
-    ...field,
+    ...remarks,
     guesses: [],
     assumptions: [],
   };
@@ -348,12 +337,11 @@ function* resultOf(task: Task, cheapest: FoundDesign, recommended: FoundDesign):
   const { wish } = task;
   const { language, horizon } = wish.options;
   const expected = expectedOf(recommended.described.demand, []);
-  const { field, ...judgement } = yield* judgementOf(wish, recommended, recommended);
+  const judgement = yield* judgementOf(wish, recommended, recommended);
   return {
     schema,
     ...(expected && { expected: rendered<Expected>(expected, language) }),
     ...judgement,
-    ...field,
     ok: true,
     summary: render(sentenceOf(wish, recommended), language),
     data: render(statedAmount(recommended.described.demand), language),

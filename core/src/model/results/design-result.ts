@@ -27,11 +27,10 @@ export interface DesignResult extends Warned, Remarked {
   readonly expected?: Expected;
   /** The designs. The first is the cheapest that meets every objective. */
   readonly designs: readonly Design[];
-  /** The name of the design to order, which `outcome`, `summary` and `notes` describe. Null without a design. */
+  /** The name of the design to order, which `outcome`, `summary` and `statements` describe. Null without a design. */
   readonly recommended: 'cheapest' | 'recommended' | null;
-  /** The verdict and the notes on the design whose files are written. Absent if that is the recommended one. */
-  readonly written?: Pick<Design, 'name'> &
-    Pick<DesignResult, 'outcome' | 'doubts' | 'notes' | 'details' | 'assumptions'>;
+  /** The verdict and the statements on the design whose files are written. Absent if that is the recommended one. */
+  readonly written?: Pick<Design, 'name'> & Pick<DesignResult, 'outcome' | 'statements' | 'assumptions'>;
   /** Sentences on the data, the queries and their growth. Absent without a design. */
   readonly workload?: string;
   /** True if the plan has no growth and no upcoming event, so that the horizon asks no more than today. */
@@ -49,14 +48,6 @@ export interface DesignResult extends Warned, Remarked {
   readonly rejected: readonly { readonly what: string; readonly reason: string }[];
   /** Changes to the plan that make a design possible, or that remove the `risks` of the recommended design. */
   readonly instead: readonly string[];
-  /** The sentences that say why `outcome` is not `ok`. They are also in `notes`. */
-  readonly doubts: readonly string[];
-  /** The sentences of `notes` that a first screen leaves out. */
-  readonly details?: readonly string[];
-  /** The sentences that offer a cheaper layout than the recommended design. They are also in `notes`. */
-  readonly offers?: readonly string[];
-  /** Caveats on the answer: unused keys of the plan, and unknown facts. Without a design, the layouts for two sites. */
-  readonly notes: readonly string[];
   /**
    * The values that the recommended design assumes because the plan gives only a range or nothing. They are sorted by
    * what measuring them would save, and then by what they cost if they are wrong.

@@ -58,8 +58,6 @@ export interface AnswerOutcome extends Headline, Remarked {
   /** The one or two sentences below the headline. The library and the JSON have it, unless the headline says all. */
   readonly reason?: Words;
   readonly conditions: readonly Condition[];
-  /** The assumptions that are most likely to change the verdict, each with the way to settle it. */
-  readonly assumes?: Words;
 }
 
 /** The standing of a shortage that vanishes at the low end of a guessed load. */

@@ -1,6 +1,6 @@
 /** Defines a remedy: one complete way to end a shortage of capacity. */
 
-import type { unpublished, Words } from '../../base/messages/rendered';
+import type { Words } from '../../base/messages/rendered';
 import type { Component, Resource } from './resource';
 import type { Deadline, PurchaseDates } from './size/deadline';
 
@@ -52,7 +52,7 @@ export interface Remedy {
   /** The arithmetic that shows how this remedy ends each shortage. */
   readonly reasons?: readonly Reason[];
   /** Set if the remedy fits the settings to the memory and also ends another shortage. A screen makes two actions of it. */
-  readonly [unpublished]?: { readonly memory: RemedyWords; readonly rest: RemedyWords } | undefined;
+  readonly parts?: { readonly memory: RemedyWords; readonly rest: RemedyWords } | undefined;
 }
 
 /** What a remedy, or a part of it, says. */

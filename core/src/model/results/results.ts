@@ -243,8 +243,6 @@ export interface SimulateResult
   readonly failure: string;
   /** The readable names of the failed domains, such as `z2` or `h7`. */
   readonly failedNames: readonly string[];
-  /** Sentences on a name that stands for several places, and on where the leaders go. */
-  readonly remarks?: readonly Words[];
   /** The price of a repair that needs other zones. Absent if the replicas stay as far apart as before. */
   readonly repairPrice?: Words;
   /** With `repairPrice`: a setting that makes PD wait instead. It is a choice, so `verdict.next` does not have it. */

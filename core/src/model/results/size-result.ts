@@ -134,14 +134,8 @@ export interface SizeResult extends Warned, Remarked {
   readonly isNew?: true;
   /** The warning of `check` on too many Regions, or else the peak of Regions while many tables are new. */
   readonly manyRegions?: Words;
-  /** Things to check before buying nodes. Absent if there are none. */
-  readonly notes?: readonly Words[];
-  /** On which nodes the measurements count as made, if that decides the answer. */
-  readonly measuredNotes?: readonly Words[];
   /** Says that the file system may keep a part of each disk, if that is unmeasured and the disks are near their limit. */
   readonly fileSystemNote?: Words;
-  /** Those of `measuredNotes` that the first screen must show: at which QPS and on how many nodes the measurements count. */
-  readonly premises?: readonly Words[];
   /** Names the loss that the counts allow for. Without `objectives.survive`, it adds what the loss of a zone takes. */
   readonly plannedLoss?: Words;
   /** The nodes that the answer counts, although they do not run yet. */

@@ -14,7 +14,7 @@ import {
   withoutRepeats,
 } from '../../base/messages/message';
 import { paragraph, punctuation } from '../../base/messages/punctuation';
-import { type Unrendered, unpublished } from '../../base/messages/rendered';
+import type { Unrendered } from '../../base/messages/rendered';
 import {
   type AnswerOutcome,
   type Condition,
@@ -128,7 +128,7 @@ export function verdictOf(
 
 type Shown = NonNullable<Assumption['shown']>;
 
-/** Returns the fields of a verdict that name its assumptions. Each topic stands once. */
+/** Returns the field of a verdict that names its assumptions. Each topic stands once. */
 function assumedFields(all: readonly Pick<Unrendered<Remark>, 'topic' | 'text' | 'fact'>[]) {
   const remarks = all
     .filter(({ topic }, index) => all.findIndex((one) => one.topic === topic) === index)
@@ -136,12 +136,17 @@ function assumedFields(all: readonly Pick<Unrendered<Remark>, 'topic' | 'text' |
       ({ topic, text, fact }) =>
         ({ id: assumesId, topic, part: 'assumed', rank: 'main', text, fact }) as const,
     );
-  const texts = remarks.slice(0, maxShownAssumptions).map(({ text }) => text);
-  return remarks.length > 0 && { assumes: paragraph(texts), [unpublished]: remarks };
+  return remarks.length > 0 && { statements: remarks };
 }
 
 function assumptionsOf(outcome: Unrendered<AnswerOutcome>) {
-  return (outcome[unpublished] ?? []).filter(({ id }) => id === assumesId);
+  return (outcome.statements ?? []).filter(({ id }) => id === assumesId);
+}
+
+/** Returns the assumptions that are most likely to change a verdict, each with the way to settle it. */
+export function assumedText(outcome: Unrendered<AnswerOutcome>): Message | undefined {
+  const shown = assumptionsOf(outcome).slice(0, maxShownAssumptions);
+  return shown.length === 0 ? undefined : paragraph(shown.map(({ text }) => text));
 }
 
 /** Returns what a verdict assumes without the advice, for a reader who cannot change the files. */
@@ -158,7 +163,7 @@ export function withAssumption(outcome: Unrendered<AnswerOutcome>, first: Shown)
 
 /** Returns the verdict without the remarks that explain its headline, for a caller that replaces the headline. */
 export function withoutReason(outcome: Unrendered<AnswerOutcome>): Unrendered<AnswerOutcome> {
-  return unpublished in outcome ? { ...outcome, [unpublished]: assumptionsOf(outcome) } : outcome;
+  return outcome.statements ? { ...outcome, statements: assumptionsOf(outcome) } : outcome;
 }
 
 /** Returns the verdict with further remarks, which every command's summary lists. */
@@ -168,7 +173,7 @@ export function withRemarks(
 ): Unrendered<AnswerOutcome> {
   return remarks.length === 0
     ? outcome
-    : { ...outcome, [unpublished]: [...(outcome[unpublished] ?? []), ...remarks] };
+    : { ...outcome, statements: [...(outcome.statements ?? []), ...remarks] };
 }
 
 /**

@@ -15,6 +15,7 @@ import {
   timeAssumedBy,
 } from '../../model/results/proposal/change-result';
 import { remarksOf } from '../../model/results/statements/remark';
+import { assumedText } from '../../model/results/verdict';
 import type { Statement, Summary, Value } from '../summary';
 import {
   figureDayStatements,
@@ -122,7 +123,7 @@ function changeStatements(result: ChangeResult): Statement[] {
     ...remarksOf(outcome)
       .filter(({ topic }) => topic.startsWith('files:'))
       .map((one) => (one.part === 'todo' ? { ...one, part: 'reason' as const } : one)),
-    ...statementsOf({ id: 'assumes', topic: 'cause:assumed', part: 'assumed' }, outcome.assumes),
+    ...statementsOf({ id: 'assumes', topic: 'cause:assumed', part: 'assumed' }, assumedText(outcome)),
     ...figureDayStatements(result),
   ];
   return statements.map((one) => ({ ...one, rank: 'vital' }));

@@ -29,7 +29,7 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
   const format = formatIn(language);
   const result = { ...answer, ...answer.written };
   const [design, ...others] = shownDesigns(result);
-  const remarks = remarksOf(answer);
+  const remarks = remarksOf(result);
   const isGeneric = remarks.some(({ id }) => id === 'generic-machines');
   const more = design
     ? [

@@ -4,6 +4,7 @@ import { strict as assert } from 'node:assert';
 import { design, type InputFile, simulate } from '#core/index';
 import type { AnswerOutcome } from '#core/model/results/outcome';
 import { size } from '../../lazy-size/library';
+import { stated } from '../../stated';
 
 function resultOf<Result>(answer: { ok: true; result: Result } | { ok: false; problem: string }): Result {
   return answer.ok ? answer.result : assert.fail(answer.problem);
@@ -119,9 +120,9 @@ describe('the limits under load', () => {
   });
 
   it('design names the speed that unknown disks need, and warns of tiny machines', () => {
-    const { outcome, notes } = designed(loads['unknown disks, large rows'], 'cpu: 16, memory: 64 GiB');
-    assert.equal(conditionOf(outcome, 'disk-speed')?.status, 'unknown');
-    assert.match(notes.join(), /Each TiKV disk needs [\d.]+ GB\/s and [\d,]+ IOPS/);
+    const large = designed(loads['unknown disks, large rows'], 'cpu: 16, memory: 64 GiB');
+    assert.equal(conditionOf(large.outcome, 'disk-speed')?.status, 'unknown');
+    assert.match(stated(large, 'disk-speed'), /Each TiKV disk needs [\d.]+ GB\/s and [\d,]+ IOPS/);
     const tiny = designed(loads['tiny stores'], 'cpu: 2, memory: 16 GiB');
     assert.equal(conditionOf(tiny.outcome, 'least-machines')?.status, 'warning');
   });
@@ -143,12 +144,12 @@ describe('the limits under load', () => {
     const text =
       'topology: topology.yaml\nwrites: plan\nuntil: 10d\nevents:\n  - { at: 0s, do: set, config: { tidb_gc_life_time: 168h } }\n';
     const files = filesOf({ qps: 8000, row: '5 kB', rest: 'profile: textbook' });
-    const { writes } = resultOf(
+    const result = resultOf(
       simulate([...files, { path: 'gc.scenario.yaml', text }], { scenario: 'gc.scenario.yaml' }),
     );
     assert.match(
-      writes?.notes?.join() ?? '',
-      /up to (9|1\d)\.\d+ TB.*tidb_gc_life_time keeps them for 7 days.*profile `textbook`/,
+      stated(result),
+      /up to (9|1\d)\.\d+ TB.*tidb_gc_life_time keeps them for 7 days.*profile `textbook`/s,
     );
   });
 });

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { simulate, survive } from '#core/index';
 import { type AnswerOutcome, formatOutcome } from '#core/model/results/outcome';
+import { stated } from '../../stated';
 import { filesOf, type Hidden, type Shape } from './clusters';
 
 const usual: Shape = { tikv: [1, 1, 2, 2, 3, 3], pd: [1, 2, 3], tidb: [1, 2] };
@@ -113,7 +114,7 @@ describe('the conditions of a verdict', () => {
     const files = filesOf({ ...usual, tidb: [] });
     for (const answer of [survive(files), simulate(files, { fail: 'zone=z1', untilMs: 120_000 })]) {
       assert.ok(answer.ok);
-      assert.match(answer.result.outcome.assumes ?? '', /no TiDB server, so one is assumed to stay up/);
+      assert.match(stated(answer.result.outcome, 'assumes'), /no TiDB server, so one is assumed to stay up/);
     }
   });
 
@@ -126,7 +127,7 @@ describe('the conditions of a verdict', () => {
       for (const answer of [survive(files), simulate(files, { fail: 'zone=z1', untilMs: 120_000 })]) {
         assert.ok(answer.ok);
         assert.equal(
-          /The remaining (.*) are assumed to carry/.exec(answer.result.outcome.assumes ?? '')?.[1],
+          /The remaining (.*) are assumed to carry/.exec(stated(answer.result.outcome, 'assumes'))?.[1],
           named,
         );
       }
@@ -137,7 +138,7 @@ describe('the conditions of a verdict', () => {
     const answer = survive(filesOf(usual, 'load'));
     assert.ok(answer.ok);
     assert.match(
-      answer.result.outcome.assumes ?? '',
+      stated(answer.result.outcome, 'assumes'),
       /remaining TiDB and TiKV are assumed to carry the load/,
     );
   });

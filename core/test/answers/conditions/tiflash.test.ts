@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { simulate, survive } from '#core/index';
 import type { InputFile } from '#core/workspace/files';
+import { stated } from '../../stated';
 import { filesOf } from './clusters';
 
 const statement = (setting: string) => ({
@@ -52,7 +53,7 @@ describe('TiFlash queries without a zone, where the plan has two replicas', () =
         assert.ok(answer.ok, JSON.stringify(answer));
         const { outcome, assumptions } = answer.result;
         const status = outcome.conditions.find(({ what }) => what === 'tiflash')?.status;
-        const isAssumed = /LOCATION LABELS/.test(outcome.assumes ?? '');
+        const isAssumed = /LOCATION LABELS/.test(stated(outcome, 'assumes'));
         assert.equal(isAssumed ? `${status}, assumed` : status, expected);
         assert.equal(/LOCATION LABELS/.test(assumptions.join()), isAssumed);
       }

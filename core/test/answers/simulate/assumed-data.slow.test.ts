@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { change, simulate } from '#core/index';
 import { eachPair } from '../../../../tools/mocha/combinations';
+import { stated } from '../../stated';
 
 type Layout = 'unlabelled' | 'zones' | 'isolated' | 'Kubernetes';
 const gib = 2 ** 30;
@@ -92,9 +93,9 @@ describe('the assumed amount of data', () => {
 
   it('is halved for a larger loss, and the answer says how full the disks may be', () => {
     // The last store of the zone gets three times its data, so it may start at 80 % / 3.
-    const { timeAssumes, remarks } = run(filesOf('isolated', 9, 0), '10.0.0.1,10.0.0.4');
-    assert.match(timeAssumes ?? '', /25 % full/);
-    assert.match(remarks?.[0] ?? '', /at most 2[67][.\d]* % full/);
+    const result = run(filesOf('isolated', 9, 0), '10.0.0.1,10.0.0.4');
+    assert.match(result.timeAssumes ?? '', /25 % full/);
+    assert.match(stated(result, 'lowered-fill'), /at most 2[67][.\d]* % full/);
   });
 
   it('refuses no scale-in', () => {

@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { simulate } from '#core/index';
+import { stated } from '../../stated';
 
 function afterLossOfFirst(stores: number, plan: string) {
   const hosts = Array.from({ length: stores }, (_, at) => `{ host: 10.0.0.${at + 1} }`);
@@ -41,7 +42,7 @@ describe('the room for a repair in a simulation', () => {
   for (const [plan, isAssumed] of plans) {
     it(`is ${isAssumed ? 'named as an assumption' : 'checked'} with ${plan.replace('\n', ', ')}`, () => {
       const { outcome } = afterLossOfFirst(6, plan);
-      assert.equal(outcome.assumes?.includes('hardware.tikv.disk') ?? false, isAssumed);
+      assert.equal(stated(outcome, 'assumes').includes('hardware.tikv.disk'), isAssumed);
       assert.equal(outcome.status, isAssumed ? 'unknown' : 'ok');
     });
   }

@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert';
 import { analyse } from '#core/check/analyse';
 import { outcomesOf } from '#core/editor/outcomes/outcomes';
 import { check, type Outcome, simulate, survive, why } from '#core/index';
+import { stated } from '../../stated';
 
 const options = { language: 'en' } as const;
 const [minute, hour] = [60_000, 3_600_000];
@@ -116,8 +117,9 @@ describe('the loss of S3', () => {
         ['warning', true],
         ['warning', true],
       ]);
-      assert.equal(simulated.tiflash?.notes.length, 2);
-      for (const note of simulated.tiflash.notes) assert.ok(explained.verdict.sentence.includes(note), note);
+      const notes = [stated(simulated, 'tiflash').split('\n')[0] ?? '', stated(simulated, 's3-fills')];
+      assert.ok(notes.every(Boolean));
+      for (const note of notes) assert.ok(explained.verdict.sentence.includes(note), note);
     });
   }
 

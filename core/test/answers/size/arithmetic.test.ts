@@ -3,6 +3,7 @@ import { sizeSummary } from '#core/present/summaries/size';
 import { summaryMarkdown } from '#core/present/summary-markdown';
 import { size } from '../../lazy-size/library';
 import { filesOf, type Shape } from '../../model/capacity/clusters';
+import { stated } from '../../stated';
 import { threeZones } from '../../three-zones';
 
 /** The machines have 10 cores and 1 TB for each store. */
@@ -82,7 +83,7 @@ describe('growth in bytes', () => {
 
   it('says beside the verdict that a database of unknown size is taken to be empty', () => {
     const assumes = (data: string) =>
-      sized(six, `workload: { ${data}growth: 1 GB/day, qps: 100 }`).outcome.assumes ?? '';
+      stated(sized(six, `workload: { ${data}growth: 1 GB/day, qps: 100 }`).outcome, 'assumes');
     assert.deepEqual(
       ['', 'data: 0, '].map((data) => assumes(data).includes('starts empty')),
       [true, false],
@@ -137,7 +138,7 @@ describe('the headline', () => {
       answer.ok ? answer.result.outcome.headline : '',
       /^Does each TiKV have a disk of its own\? If not, add 6/,
     );
-    assert.match(answer.ok ? (answer.result.notes?.[0] ?? '') : '', /^No TiKV has to be bought if/);
+    assert.match(answer.ok ? stated(answer.result, 'own-disks') : '', /^No TiKV has to be bought if/);
   });
 
   it('names the cause if no count helps, and the present figures stay', () => {

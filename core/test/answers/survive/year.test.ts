@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { design, simulate } from '#core/index';
 import { zoned } from '../../cluster-of';
+import { stated } from '../../stated';
 import { assertNear, filesOf, hourMs, resultOf, topologyOf, yearHours, yearOf } from './year';
 
 describe('a year of failures', () => {
@@ -73,11 +74,11 @@ describe('a year of failures', () => {
     });
 
   it('is compared for three and five replicas in a design', () => {
-    const { designs, notes } = resultOf(
+    const result = resultOf(
       design([{ path: 'a.plan.yaml', text: `workload: { data: 100 GB }\n${hostRates}` }]),
     );
-    assert.ok(designs.every(({ yearly }) => yearly?.outageMs));
-    assert.match(notes.join(), /with 3 replicas and .* with 5 replicas/);
+    assert.ok(result.designs.every(({ yearly }) => yearly?.outageMs));
+    assert.match(stated(result), /with 3 replicas and .* with 5 replicas/);
   });
 
   it('assumes no rate', () => assert.equal(yearOf(zoned(3, 1), ''), undefined));

@@ -5,6 +5,7 @@ import { openToday, versionOf } from '#core/commands/open-proposal';
 import { type InputFile, type NetworkOptions, type NetworkResult, network } from '#core/index';
 import { formatOutcome } from '#core/model/results/outcome';
 import { type Sited, sitedFiles } from '../../model/network/sited';
+import { stated } from '../../stated';
 
 const sites = ['bonn', 'mainz', 'oslo'];
 
@@ -65,7 +66,7 @@ describe('network', () => {
 
   it('keeps the longest assumed round trip in view', () => {
     const { outcome } = answerTo(sitedFiles({ sites: ['x/a', 'x/b', 'y/c'] }));
-    assert.match(outcome.assumes ?? '', /between regions is assumed to take 30 ms/);
+    assert.match(stated(outcome, 'assumes'), /between regions is assumed to take 30 ms/);
   });
 
   it('lists 12 of 15 sites, and says so', () => {
@@ -76,7 +77,7 @@ describe('network', () => {
       [12, (12 * 11) / 2, 0],
     );
     assert.ok(answer.sites.some(({ site }) => site === 'z9'));
-    assert.match(answer.notes.join(), /has 15 sites\. Only 12 are listed/);
+    assert.match(stated(answer), /has 15 sites\. Only 12 are listed/);
   });
 });
 

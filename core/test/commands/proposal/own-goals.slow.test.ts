@@ -3,6 +3,7 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { compare } from '#core/index';
+import { stated } from '../../stated';
 
 const filesOf = (name: string) =>
   ['topology.yaml', 'topology.plan.yaml'].map((path) => ({
@@ -40,7 +41,7 @@ describe('an edit that creates a site', () => {
     [named, 'place machine=10.1.1.2 zone=aest', /creates zone aest.* Did you mean east\?/],
   ] as const)
     it(`is ${expected ? '' : 'not '}reported for “${edit}”`, () => {
-      const caveats = compared(files, edit).options.at(-1)?.caveats ?? [];
+      const caveats = stated(compared(files, edit), 'caveat').split('\n');
       assert.match(caveats.filter((text) => text.includes('new site')).join(), expected ?? /^$/);
     });
 });

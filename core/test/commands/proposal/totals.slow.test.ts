@@ -10,6 +10,7 @@ import { describeCluster } from '#core/model/description/describe';
 import type { PlannedCluster } from '#core/workspace/plans';
 import { proposalOf } from '#core/workspace/proposal/proposal';
 import { size } from '../../lazy-size/library';
+import { stated } from '../../stated';
 
 const options = { language: 'en' } as const;
 const today = '2027-01-04';
@@ -209,7 +210,7 @@ describe('a planned QPS below the measured one', () => {
         marks.map(({ outcome }) => outcome.status === 'warning'),
         marks.map(() => mark === 'warning'),
       );
-      assert.equal(sized.premises?.some((note) => note.includes('12,600')) ?? false, severity !== undefined);
+      assert.equal(stated(sized, 'premise').includes('12,600'), severity !== undefined);
       const findings = resultOf(check(files, { set })).files.flatMap((file) => file.findings);
       assert.equal(findings.find(({ code }) => code === 'plan/qps-below-measured')?.severity, severity);
     });

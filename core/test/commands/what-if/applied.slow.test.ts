@@ -2,7 +2,6 @@ import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { render } from '#core/base/messages/message';
-import { unpublished } from '#core/base/messages/rendered';
 import { toEnd } from '#core/base/steps';
 import { openWithFlags, size, sizeAnswer } from '#core/commands/size';
 import { survive } from '#core/commands/survive';
@@ -147,7 +146,7 @@ describe('What if, once it is applied', function () {
         // A preview gives the verdict of `survive` with its assumptions, and leaves the reason to that command.
         const [previewed, answered] = [survival, survived.result.outcome].map((outcome) => ({
           ...outcome,
-          [unpublished]: remarksOf(outcome).filter(({ id }) => id === 'assumes'),
+          statements: remarksOf(outcome).filter(({ id }) => id === 'assumes'),
         }));
         assert.deepEqual(previewed, answered);
         const { needs, figures, ...whole } = quick;

@@ -5,6 +5,7 @@ import { queryFactors } from '#core/base/facts/query-costs';
 import { costOf } from '#core/generate/design/catalogue';
 import { cloudCatalogue, cloudTestMachines } from '#core/generate/design/cloud-catalogue';
 import { shownDesigns } from '#core/model/results/design-result';
+import { stated } from '../../stated';
 import { designed } from './wishes';
 
 describe('catalogue: aws', () => {
@@ -70,13 +71,12 @@ describe('catalogue: aws', () => {
     const [measured] = shownDesigns(whole(workload, 'zone', 'kubernetes', confirmed));
     const saved = (best?.costPerMonth ?? 0) - (measured?.costPerMonth ?? 0);
     assert.ok(Math.abs(saved - (guess.savesPerMonth ?? 0)) < 1, `${saved} ${guess.savesPerMonth}`);
-    assert.match(result.notes.join(), /Traffic is uncertain .*formulas\.query_bytes/);
+    assert.match(stated(result), /Traffic is uncertain .*formulas\.query_bytes/);
   });
 
   it('offers smaller layouts for a small workload', () => {
-    const { notes } = whole('data: 50 GB, qps: 500', 'host');
     assert.match(
-      notes.join('\n'),
+      stated(whole('data: 50 GB, qps: 500', 'host')),
       /`--choose shared`.* share 3 machines .*\nA cluster for tests .*`--environment test`/,
     );
   });

@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { size } from '../../lazy-size/command';
+import { stated } from '../../stated';
 import { catalogue, designed, type Options } from './wishes';
 
 function order(plan: string, options?: Options) {
@@ -48,7 +49,7 @@ describe('design of the whole order', () => {
       `${small}${catalogue}  - { name: general, cpu: 32, memory: 128 GiB, disk: 1 TB, price: 9000 USD/month }\n`,
     );
     assert.equal(of('monitoring'), undefined);
-    assert.ok(result.notes.some((note) => note.startsWith('Monitoring shares')));
+    assert.match(stated(result), /^Monitoring shares/m);
   });
 
   it('skips a TiDB machine whose disk is too small to sort an index', () => {
@@ -79,7 +80,7 @@ describe('design of the whole order', () => {
     const plan = 'workload: { data: 100 GB, qps: 1000, cdc: all }\nproxy: tiproxy\n';
     const { result, of } = order(plan, { from });
     assert.deepEqual([of('tiproxy')?.added, of('ticdc')?.added, of('monitoring')?.added], [2, 2, 0]);
-    assert.ok(result.notes.some((note) => note.includes('graceful-wait-before-shutdown')));
+    assert.match(stated(result), /graceful-wait-before-shutdown/);
   });
 
   it('refuses TiProxy before v6.5', () => {

@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert';
 import { change, check, type InputFile, survive } from '#core/index';
 import { designSummary } from '#core/present/summaries/design';
 import { size } from '../../lazy-size/library';
+import { stated } from '../../stated';
 import { catalogue, designed, type Options, screenOf } from './wishes';
 
 const workload = 'workload: { data: 2 TB, qps: 10k }\n';
@@ -66,7 +67,7 @@ describe('design', () => {
   for (const [name, plan, level, options] of rows) {
     it(`writes files that hold in the other commands: ${name}`, () => {
       const { result, files } = designed(plan, options);
-      assert.equal(result.outcome.status, 'ok', result.summary + result.notes);
+      assert.equal(result.outcome.status, 'ok', result.summary + stated(result));
       assert.equal(result.designs[0]?.survives, level);
       assertHolds(files, level, options?.horizon);
     });
@@ -100,13 +101,13 @@ describe('design', () => {
   });
 
   it('names what it did not use, and what it does not know', () => {
-    const { outcome, notes } = designed(
+    const { result } = designed(
       'workload: { data: 1 TB }\nhardware: { tikv: { cpu: 4 } }\nprices: { node: 1 USD/h }\n',
-    ).result;
-    assert.notEqual(outcome.status, 'ok');
+    );
+    assert.notEqual(result.outcome.status, 'ok');
     assert.match(
-      notes.join(' '),
-      /QPS is unknown.* relative, not prices.* does not use hardware, prices\.node/,
+      stated(result),
+      /QPS is unknown.* relative, not prices.* does not use hardware, prices\.node/s,
     );
   });
 

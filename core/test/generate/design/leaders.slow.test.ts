@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert';
 import { check } from '#core/check/check';
 import type { InputFile } from '#core/workspace/files';
 import { size } from '../../lazy-size/command';
+import { stated } from '../../stated';
 import { edited } from '../reshape/clusters';
 import { catalogue, designed } from './wishes';
 
@@ -54,8 +55,8 @@ describe('design keeps the leaders in the zone of the application', () => {
   });
 
   it('prints the p99 over regions where the plan names no zone', () => {
-    const { notes } = designed(planOf('', 'survive: region')).result;
-    assert.match(notes.join('\n'), /across regions, so the p99 latency of its queries is about 1\d\d ms/);
+    const { result } = designed(planOf('', 'survive: region'));
+    assert.match(stated(result), /across regions, so the p99 latency of its queries is about 1\d\d ms/);
   });
 
   it('misses that p99 where the plan names no zone, and offers to name one', () => {

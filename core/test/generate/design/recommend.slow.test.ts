@@ -9,6 +9,7 @@ import { nearestDesign, soundDesign } from '#core/generate/design/recommend/reco
 import { readWish, type Wish } from '#core/generate/design/wish';
 import { type DesignResult, shownDesigns } from '#core/model/results/design-result';
 import { runs } from '../../../../tools/mocha/runs';
+import { stated } from '../../stated';
 import { catalogue, designed } from './wishes';
 
 const search = (wish: Wish) => designNewCluster({ ...wish, isTrial: true }, [3]);
@@ -128,12 +129,13 @@ describe('the recommended design', () => {
 
   it('has no ✓ on weak machines, and names better ones', () => {
     const plan = `workload: { data: 300 GB, qps: 1k }\n${withoutStores}${toy}`;
-    const { outcome, notes, instead } = designed(plan, { onlyCheapest: false }).result;
+    const { result } = designed(plan, { onlyCheapest: false });
+    const { outcome, instead } = result;
     assert.deepEqual(
       [outcome.status, outcome.headline],
       ['warning', 'The design has machines that are not for production'],
     );
-    assert.match(notes[0] ?? '', /^TiKV has 4 cores .* even for tests\. Production takes 16 cores/);
+    assert.match(stated(result, 'unfit'), /^TiKV has 4 cores .* even for tests\. Production takes 16 cores/);
     assert.match(instead.join(), /^With `catalogue: generic`/);
   });
 

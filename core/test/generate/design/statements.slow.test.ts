@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { formatIn } from '#core/base/messages/message';
 import { designTitle } from '#core/present/summaries/design/comparison';
+import { stated } from '../../stated';
 import { ask, catalogue, designed, screenOf } from './wishes';
 
 const nineStores = 'workload: { data: 8 TB, qps: 40k }\nobjectives: { survive: zone }\n';
@@ -43,7 +44,7 @@ describe('the first screen of design', () => {
     const answer = ask(small + machine(''), { ...brief, written: 'shared' });
     assert.ok(answer.ok);
     const { result, files } = answer.result;
-    assert.match(result.offers?.join() ?? '', /`--choose shared`/);
+    assert.match(stated(result, 'shared-layout'), /`--choose shared`/);
     assert.equal(result.designs.at(-1)?.nodes.find(({ component }) => component === 'tikv')?.count, 3);
     assert.match(files.at(-1)?.[1]?.text ?? '', /qps: 1k[\s\S]*64 GiB/);
     assert.match(result.written?.outcome.headline ?? '', /survive/);

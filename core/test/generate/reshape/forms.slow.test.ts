@@ -4,6 +4,7 @@ import { toEnd } from '#core/base/steps';
 import { answeringForm } from '#core/commands/what-if/answer-form';
 import { WhatIf } from '#core/commands/what-if/what-if';
 import { compare } from '#core/index';
+import { stated } from '../../stated';
 import { filesOf, opened, sample, threeZones } from './clusters';
 
 const clusters = {
@@ -162,8 +163,8 @@ describe('a fact that a form states', () => {
   it('is named by a caveat if two cities fail only for lack of an objective', () => {
     const optionAfter = (...edits: string[]) => {
       const result = compare(clusters.zones(), [], { edits: ['layout two-cities far=z3', ...edits] });
-      const { outcome, caveats = [] } = (result.ok && result.result.options[1]) || {};
-      return [outcome?.status, /`(.*)`/.exec(caveats.join())?.[1]];
+      assert.ok(result.ok);
+      return [result.result.options[1]?.outcome.status, /`(.*)`/.exec(stated(result.result, 'caveat'))?.[1]];
     };
     assert.deepEqual(optionAfter(), ['failed', objective]);
     assert.deepEqual(optionAfter(objective), ['ok', undefined]);

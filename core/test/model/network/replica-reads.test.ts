@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { check, type InputFile, network } from '#core/index';
+import { stated } from '../../stated';
 import { type Sited, sitedFiles } from './sited';
 
 const sites = ['a', 'b', 'c'];
@@ -56,7 +57,7 @@ describe('reads from the closest replica', () => {
         { path: 'tc.plan.yaml', text: planOf('closest-replicas') },
       ]);
       assert.ok(answer.ok);
-      return answer.result.notes.join();
+      return stated(answer.result);
     };
     assert.doesNotMatch(notesIn('v8.5.0'), /any replica/);
     assert.match(notesIn('v6.1.0'), /any replica/);

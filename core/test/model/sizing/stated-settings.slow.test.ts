@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert';
 import { check, compare, network, simulate } from '#core/index';
 import { byZone, exampleTopology, grid, sections, serverAt, withConfig } from '../../examples/topology';
 import { size } from '../../lazy-size/library';
+import { stated } from '../../stated';
 
 const gib = 2 ** 30;
 const servers = (last: number, ...fields: string[]) =>
@@ -143,10 +144,7 @@ describe('the quota of TiKV’s requests', () => {
   it('is named, and not counted again, under a measured CPU', () => {
     const plan = 'observed: { tikvCpu: 40 % }';
     assert.equal(useOf({ ...quota(2000), plan }, 'tikv', 'cpu'), useOf({ plan }, 'tikv', 'cpu'));
-    assert.match(
-      sized({ ...quota(2000), plan }).measuredNotes?.join() ?? '',
-      /foreground-cpu-time.*includes its effect/,
-    );
+    assert.match(stated(sized({ ...quota(2000), plan })), /foreground-cpu-time.*includes its effect/);
   });
 });
 
@@ -200,7 +198,7 @@ describe('tidb_gc_life_time', () => {
 
   it('is named before nodes are added for its versions', () =>
     assert.match(
-      sized({ sql: "tidb_gc_life_time = '2000h'" }).premises?.join() ?? '',
+      stated(sized({ sql: "tidb_gc_life_time = '2000h'" }), 'limit'),
       /tidb_gc_life_time.*Shorten/,
     ));
 });
@@ -279,8 +277,7 @@ describe('a plan file and a variable that state the same fact', () => {
   for (const [parts, disagree] of rows)
     it(`${disagree ? 'disagree' : 'agree'} in ${Object.values(parts).join(' ')}`, () => {
       const isFound = findingsOf(parts).some(({ code }) => code === 'plan/variable-conflict');
-      const isNamed =
-        sized(parts).measuredNotes?.some((note) => note.includes('go by the plan file')) === true;
+      const isNamed = stated(sized(parts)).includes('go by the plan file');
       assert.deepEqual([isFound, isNamed], [disagree, disagree]);
     });
 });

@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { simulateScenario } from '#core/commands/simulate';
 import type { SimulateResult } from '#core/model/results/results';
-import { fromRemarkedJson, toRemarkedJson } from '#core/model/results/statements/transport';
 import { screenOf } from '../../answers/simulate/screen';
 
 const servers = '[{ host: a1 }, { host: a2 }, { host: a3 }]';
@@ -74,6 +73,6 @@ describe('the statements of simulate', () => {
 
   it('reach another thread with the result', () => {
     const result = simulated(oneStore);
-    assert.deepEqual(screenOf(fromRemarkedJson<SimulateResult>(toRemarkedJson(result))), screenOf(result));
+    assert.deepEqual(screenOf(JSON.parse(JSON.stringify(result))), screenOf(result));
   });
 });

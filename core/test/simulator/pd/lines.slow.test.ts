@@ -5,6 +5,7 @@ import { leastRepairMs } from '#core/model/network/lanes';
 import { Lines } from '#core/simulator/pd/lines';
 import { openWorkspace } from '#core/workspace/workspace';
 import { type Sited, sitedFiles } from '../../model/network/sited';
+import { stated } from '../../stated';
 
 const hourMs = 3_600_000;
 const filesOf = (links: string, rules?: Sited['rules']) =>
@@ -44,7 +45,7 @@ describe('the repair of a store of 1.5 TB over a link', () => {
       const files = filesOf(links, rules);
       const answer = simulate(files, { fail: `host=h10.0.${subnet}.11` });
       assert.ok(answer.ok);
-      const { repair, remarks } = answer.result;
+      const { repair } = answer.result;
       const { network, nodes } = describedOf(files);
       const on = (last: number) => nodes.filter(({ address }) => address === `10.0.${subnet}.${last}`);
       const times = [
@@ -53,7 +54,7 @@ describe('the repair of a store of 1.5 TB over a link', () => {
       ];
       for (const ms of times) assert.ok(Math.abs(ms / hourMs / hours - 1) < 0.12, `${ms / hourMs} hours`);
       assert.match(
-        remarks?.join() ?? '',
+        stated(answer.result, 'link'),
         /limited by the link between \w+ and \w+ \(\d+ Mbit\/s; \d+ Mbit\/s would lift/,
       );
     });
@@ -64,9 +65,9 @@ describe('the repair of a store of 1.5 TB over a link', () => {
       assert.ok(answer.ok);
       return answer.result;
     };
-    const [, enough] = /; (\d+) Mbit/.exec(resultOf(link('east, west', 40)).remarks?.join() ?? '') ?? [];
+    const [, enough] = /; (\d+) Mbit/.exec(stated(resultOf(link('east, west', 40)), 'link')) ?? [];
     const lifted = resultOf(link('east, west', Number(enough)));
-    assert.doesNotMatch(lifted.remarks?.join() ?? '', /link/);
+    assert.doesNotMatch(stated(lifted, 'link'), /link/);
     assert.ok((lifted.repair?.endsMs ?? 0) < 1.05 * (resultOf('').repair?.endsMs ?? 0));
   });
 });

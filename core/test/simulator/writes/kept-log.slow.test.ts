@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { usualDowntimeMs } from '#core/model/results/simulation/downtime';
+import { stated } from '../../stated';
 import { assertNear, simulated } from './cluster';
 
 const [mib, gb] = [1024 ** 2, 1e9];
@@ -105,7 +106,7 @@ describe('the Raft log that is kept for an absent store, with 1,000 Regions of 2
   }
 
   it('gets a note on when it will fill a disk, if the simulation ends before that', () => {
-    const { writes } = simulated({ ...unlimited, scenario: scenarioOf('1 h', fail(3)) });
-    assert.match(writes.notes?.at(-1) ?? '', /fills a disk after about 5\.[3-6] h/);
+    const result = simulated({ ...unlimited, scenario: scenarioOf('1 h', fail(3)) });
+    assert.match(stated(result, 'log-later'), /fills a disk after about 5\.[3-6] h/);
   });
 });

@@ -1,8 +1,7 @@
 import { message, tr, withFields } from '#core/base';
-import { published } from '#core/commands';
 import { change as planChange } from '#core/index';
 import { toJson } from '#core/model';
-import { changeDocument, changeSummary } from '#core/present';
+import { changeDocument, changeSummary, withReason } from '#core/present';
 import {
   type Call,
   type CliCommand,
@@ -81,7 +80,7 @@ async function run(call: Call): Promise<CommandEnd | UsageRefusal> {
   const format = flags.text('format');
   terminal.out(
     format === 'json'
-      ? toJson(published(result, changeSummary(result, language), language))
+      ? toJson(withReason(result, changeSummary(result, language), language))
       : format === 'markdown'
         ? changeDocument(result, changeSummary(result, language), language, linkTo)
         : changeText(result, call),

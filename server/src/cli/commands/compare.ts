@@ -1,8 +1,8 @@
 import { message, type OnStep, tr, translate, verbatim } from '#core/base';
-import { type Comparison, compareFiles, published, wholeCluster } from '#core/commands';
+import { type Comparison, compareFiles, wholeCluster } from '#core/commands';
 import { isSettings } from '#core/input';
 import { type CompareResult, toJson } from '#core/model';
-import { asSentence, compareSummary, summaryMarkdown } from '#core/present';
+import { asSentence, compareSummary, summaryMarkdown, withReason } from '#core/present';
 import { sameFolder } from '#core/workspace';
 import { comparePage } from '../../report/compare/page';
 import {
@@ -132,7 +132,7 @@ async function run(call: Call): Promise<CommandEnd | UsageRefusal> {
     ),
     written: written.operand,
   });
-  if (format === 'json') terminal.out(toJson(published(result, summary, language)));
+  if (format === 'json') terminal.out(toJson(withReason(result, summary, language)));
   else if (format === 'markdown') terminal.out(`${summaryMarkdown(summary, language, 'all')}\n`);
   else terminal.out(summaryText(summary, { ...call, all: flags.has('all') }));
   const problems = result.options.flatMap(({ problem }) => problem ?? []);

@@ -1,8 +1,7 @@
 /** This module prints the result of a command, as JSON, as Markdown or as a summary for the terminal. */
 
-import { published } from '#core/commands';
 import { toJson, type Warned, warningsBesideRemarks } from '#core/model';
-import { type Summary, type SummaryOptions, summaryMarkdown } from '#core/present';
+import { type Summary, type SummaryOptions, summaryMarkdown, withReason } from '#core/present';
 import type { Call } from '../command';
 import { workloadFlags } from '../workload-flags';
 import { summaryHead, summaryText } from './summary-text';
@@ -77,7 +76,7 @@ ${text}`,
   private textOf(result: Result): string {
     const { flags, language } = this.call;
     const [format, summary] = [flags.text('format'), this.summaryOf(result)];
-    if (format === 'json') return toJson(published(result, summary, language));
+    if (format === 'json') return toJson(withReason(result, summary, language));
     return format === 'markdown'
       ? `${summaryMarkdown(summary, language, 'all')}\n`
       : summaryText(summary, this.options);

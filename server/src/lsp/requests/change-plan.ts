@@ -1,6 +1,6 @@
 import type { CancellationToken } from 'vscode-languageserver';
 import { render, tr, translate } from '#core/base';
-import { type ChangeResult, fromRemarkedJson } from '#core/model';
+import type { ChangeResult } from '#core/model';
 import { changeDocument, changeHeadings, changeSummary } from '#core/present';
 import type { InputFile } from '#core/workspace';
 import { readDeployed } from '../../protocol/read-deployed';
@@ -63,7 +63,7 @@ export async function answerChange(
   if (rollout === undefined) document.deployed = deployed;
   compareSoon(session, document);
   const result = {
-    ...fromRemarkedJson<ChangeResult>(planned.json),
+    ...(JSON.parse(planned.json) as ChangeResult),
     from: rollout ? translate(beforeApplyLabel, language) : deployedName(session, deployed),
   };
   const urisByPath = fileUrisByPath(session, document);

@@ -7,7 +7,7 @@
 import type { CancellationToken } from 'vscode-languageserver';
 import { asMap, find, joinList, type Language, message, punctuation, render } from '#core/base';
 import { scenarioAnnotations } from '#core/editor';
-import { formatOutcome, fromRemarkedJson, partNames, type SimulateResult } from '#core/model';
+import { formatOutcome, partNames, type SimulateResult } from '#core/model';
 import { composeScreen, simulateSummary } from '#core/present';
 import { type FoldParams, readFolds } from '../../protocol/report-page';
 import type { Run, SimulateAnswer, SimulateParams } from '../../protocol/requests';
@@ -127,7 +127,7 @@ async function simulateAndReport(
   const answer = await simulate(document, run, 0);
   if (answer === null) return null;
   if ('problem' in answer) return { ...emptyAnswer, problem: answer.problem };
-  const result = fromRemarkedJson<SimulateResult>(answer.played);
+  const result: SimulateResult = JSON.parse(answer.played);
   const verdict = {
     summary: summaryLine(result, language),
     caption: captionOf(run, result, language),

@@ -7,7 +7,6 @@ import { type DifferencePhrase, phrasesOf } from '#core/answers';
 import { render, rendered } from '#core/base';
 import type { Analysis } from '#core/check';
 import { type ChangeFiles, changing, type DeployedVersion, openProposal, priceTag } from '#core/commands';
-import { toRemarkedJson } from '#core/model';
 import { differenceIn, type InputFile, withNeighbours } from '#core/workspace';
 import type { JobParams } from './job-params';
 
@@ -33,7 +32,7 @@ export function* change(
 ): Generator<unknown, { readonly json: string } | { readonly problem: string }> {
   const { language, cluster } = params;
   const answer = yield* changing(sidesOf(params), { language, ...(cluster !== undefined && { cluster }) });
-  return answer.ok ? { json: toRemarkedJson(answer.result) } : { problem: render(answer.problem, language) };
+  return answer.ok ? { json: JSON.stringify(answer.result) } : { problem: render(answer.problem, language) };
 }
 
 /** The texts that the lenses show for a change. */

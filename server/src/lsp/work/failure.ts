@@ -9,7 +9,7 @@ import { type Analysis, runnableScenario } from '#core/check';
 import { simulatingOn, simulatingScenario } from '#core/commands';
 import { bulkLoad, bulkLoadLines, growthLines, missingKeyForWrites } from '#core/generate';
 import { type Cluster, clusterId, type Plan } from '#core/input';
-import { type Description, describeCluster, type SimulateResult, toRemarkedJson } from '#core/model';
+import { type Description, describeCluster, type SimulateResult } from '#core/model';
 import { failureScript, failureWords, operationScript, type Script, scenarioScript } from '#core/simulator';
 import { analyseFile, type OpenedCluster, openIn } from '#core/workspace';
 import type { Run } from '../../protocol/requests';
@@ -131,7 +131,7 @@ export function scriptOf(described: Description, plan: Plan | undefined, run: Ru
 
 function toAnswer(simulated: Result<SimulateResult>, language: Language): FailureAnswer {
   return simulated.ok
-    ? { played: toRemarkedJson(simulated.result) }
+    ? { played: JSON.stringify(simulated.result) }
     : { problem: render(simulated.problem, language) };
 }
 

@@ -5,7 +5,6 @@ import type { Analysis } from '#core/check';
 import { addingOverview, pendingProposal, reporting, report as wholeReport } from '#core/commands';
 import { clusterId, filesOf } from '#core/input';
 import type { ClusterReport, ReportData, SimulateResult } from '#core/model';
-import { fromRemarkedJson } from '#core/model';
 import { filesAbout, planPath, proposalOf } from '#core/workspace';
 import type { BrokenFile } from '../../protocol/report-page';
 import type { ReportTab, ShownSimulations } from '../../protocol/requests';
@@ -141,13 +140,13 @@ export function* report(
     };
   }
   if (resultJson === undefined) return { ...pageInfo, html: reportPage(data, options) };
-  const result = fromRemarkedJson<SimulateResult>(resultJson);
+  const result: SimulateResult = JSON.parse(resultJson);
   const cluster = simulated.clusters.find(
     (one) => clusterId(one) === simulatedClusterId && one.path === result.path,
   );
   if (cluster === undefined) return { ...pageInfo, html: reportPage(data, options) };
   const comparedResult =
-    comparedJson === undefined ? undefined : fromRemarkedJson<SimulateResult>(comparedJson);
+    comparedJson === undefined ? undefined : (JSON.parse(comparedJson) as SimulateResult);
   const withRuns = (one: ClusterReport) =>
     one.id === simulatedClusterId && filesOf(cluster).includes(one.path)
       ? { ...one, simulations: [result], ...(comparedResult && { compared: comparedResult }) }

@@ -20,6 +20,7 @@ import {
   withFields,
 } from '#core/base';
 import {
+  assumedText,
   formatOutcome,
   type PurchaseLine,
   type PurchasePlan,
@@ -176,6 +177,7 @@ export function requestOf(
   const isIdle = !remedy && !size.isNew && !lacksCapacity(outcome) && size.additions.length === 0;
   // A guess on which the order rests stands before that order.
   const guesses = guessSentences(size, language);
+  const assumed = assumedText(outcome);
   const goal = remedy && !size.isNew ? plan.metGoal : undefined;
   return {
     ...head,
@@ -213,7 +215,7 @@ export function requestOf(
           !outcome.guess && guesses,
           size.ifFaster,
           ...doubtSentences(plan, language),
-          outcome.assumes,
+          assumed && render(assumed, language),
         ),
       ),
     ],

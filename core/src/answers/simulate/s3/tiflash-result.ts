@@ -7,7 +7,7 @@ import type { Interval } from '../../../base/units/quantity';
 import { hasBucket, isBucket } from '../../../model/results/bucket';
 import type { ClientResult } from '../../../model/results/results';
 import type { TiflashResult } from '../../../model/results/simulation/tiflash-result';
-import { type RemarkRow, remarksFrom } from '../../../model/results/statements/remark';
+import type { RemarkRow } from '../../../model/results/statements/remark';
 import { roundedAtEachEnd } from '../../../model/sizing/intervals';
 import { restartTime } from '../../../simulator/simulation/client';
 import { assumedCores, backlogOf, printTimes, s3OutageMessages } from '../../judge/without-bucket';
@@ -47,7 +47,7 @@ const assumptionTemplates = {
 
 export interface TiflashOnS3 {
   readonly tiflash: Unrendered<TiflashResult>;
-  readonly remarks: readonly RemarkRow<'notes'>[];
+  readonly remarks: readonly RemarkRow[];
   readonly assumptions: readonly Message[];
 }
 
@@ -71,9 +71,9 @@ export function tiflashOnS3Result(ending: Ending, client: ClientResult): Tiflash
   const overflows = doesS3Return && fullMs !== null;
   // A null `catchUp` means that the Write Nodes have no cores to spare for the backlog.
   const staysBehind = doesS3Return && backlog?.catchUp === null && !backlog.areCoresAssumed;
-  const why = { keys: ['notes'], part: 'why', rank: 'main' } as const;
+  const why = { part: 'why', rank: 'main' } as const;
   const problem = { ...why, part: 'also', rank: 'vital', status: 'warning' } as const;
-  const remarks: RemarkRow<'notes'>[] = [
+  const remarks: RemarkRow[] = [
     { ...why, id: 'tiflash', topic: 'tiflash:cause', texts: [stops] },
     { ...why, id: 's3-fills', topic: 'tiflash:disk', part: 'also', texts: [fills] },
     {
@@ -114,7 +114,6 @@ export function tiflashOnS3Result(ending: Ending, client: ClientResult): Tiflash
       texts: [handovers.length > 0 && cacheMessage(coldBytes, warmMs)],
     },
   ];
-  const notes = remarksFrom(remarks).textsOf('notes');
   const movesCopies =
     stage.ledger.repairs.length > 0 || ending.operations.some(({ moves }) => moves.length > 0);
   const assumptions = [
@@ -126,7 +125,7 @@ export function tiflashOnS3Result(ending: Ending, client: ClientResult): Tiflash
   ] as const;
   return {
     remarks,
-    tiflash: { backMs: queriesBackMs, backlogBytes, fullMs, coldBytes, warmMs, notes },
+    tiflash: { backMs: queriesBackMs, backlogBytes, fullMs, coldBytes, warmMs },
     assumptions: assumptions.flatMap(([applies, template]) =>
       applies ? message(template, { ...assumedCores }) : [],
     ),

@@ -1,4 +1,4 @@
-/** Lists the remarks on a design, from which the sentences of its JSON are filled. A new remark is one row here. */
+/** Lists the remarks on a design. A new remark is one row here. */
 
 import { speedNotes } from '../../../answers/conditions/disk-speed';
 import { type Language, type Message, message, render, tr } from '../../../base/messages/message';
@@ -8,7 +8,7 @@ import type { AnswerOutcome } from '../../../model/results/outcome';
 import {
   type Part,
   type Rank,
-  type Remarked,
+  type Remark,
   type RemarkRow,
   remarksFrom,
 } from '../../../model/results/statements/remark';
@@ -36,9 +36,6 @@ const messages = {
   twoSites: tr('With two sites, a failover is always by hand, and you can choose between two layouts.'),
 };
 
-type Key = 'doubts' | 'notes' | 'offers' | 'instead';
-type Row = RemarkRow<Key>;
-
 /** What the searches after the recommendation have found. The reason of an answer never depends on it. */
 export interface Options {
   readonly fewerStores?: readonly Message[];
@@ -64,11 +61,11 @@ const notePlaces: Readonly<Record<DesignNoteKind, readonly [Part, Rank]>> = {
   'compute-pods': ['also', 'main'],
 };
 
-function row(id: string, part: Part, rank: Rank, texts: Row['texts'], keys: Key[] = ['notes']): Row {
-  return { id, topic: `cause:${id}`, part, rank, keys, texts };
+function row(id: string, part: Part, rank: Rank, texts: RemarkRow['texts']): RemarkRow {
+  return { id, topic: `cause:${id}`, part, rank, texts };
 }
 
-/** Returns the remarks on a design with the keys of the JSON that they fill, and the reason for its verdict. */
+/** Returns the remarks on a design, and the reason for its verdict. */
 export function designRemarks(
   wish: Wish,
   found: FoundDesign,
@@ -79,8 +76,8 @@ export function designRemarks(
   const { horizon, onlyCheapest, language } = wish.options;
   const { design, described, findings, notes } = found;
   const { decidedBy } = outcome;
-  const doubt = (id: string, decides: boolean, texts: Row['texts']): Row => ({
-    ...row(id, decides ? 'reason' : 'also', 'vital', texts, ['doubts', 'notes']),
+  const doubt = (id: string, decides: boolean, texts: RemarkRow['texts']): RemarkRow => ({
+    ...row(id, decides ? 'reason' : 'also', 'vital', texts),
     status: 'warning',
   });
   const [unfit, ...alsoUnfit] = onlyCheapest ? [] : unacceptedGradeProblems(wish, found);
@@ -95,20 +92,20 @@ export function designRemarks(
     ),
     // If that risk decides the mark, the headline has its figure.
     { ...doubt('may-run-short', false, shortRisk), rank: isShort ? 'detail' : 'vital' } as const,
-    row('shortage', 'reason', 'vital', [isShort && shortageReason(wish, found)], []),
+    row('shortage', 'reason', 'vital', [isShort && shortageReason(wish, found)]),
     ...doubtsOf(found).map(({ what, texts }) => doubt(`doubt-${what}`, what === decidedBy, texts)),
-    row('load', 'reason', 'vital', [loadSentence(wish, found, outcome, isRecommended)], []),
-    ...countReasons(wish, found).map(({ id, text }) => row(id, 'why', 'main', [text], [])),
-    row('fewer-stores', 'todo', 'detail', options.fewerStores ?? [], ['notes', 'offers']),
-    row('shared-layout', 'todo', 'main', options.sharedMachines ?? [], ['notes', 'offers']),
+    row('load', 'reason', 'vital', [loadSentence(wish, found, outcome, isRecommended)]),
+    ...countReasons(wish, found).map(({ id, text }) => row(id, 'why', 'main', [text])),
+    row('fewer-stores', 'todo', 'detail', options.fewerStores ?? []),
+    row('shared-layout', 'todo', 'main', options.sharedMachines ?? []),
     row('further-option', 'todo', 'detail', options.further ?? []),
-    row('instead', 'todo', 'main', options.instead ?? [], ['instead']),
+    row('instead', 'todo', 'main', options.instead ?? []),
     row('scaled-size', 'assumed', 'main', scaledSizeNotes(described.demand)),
     row('more-memory', 'also', 'main', moreMemoryAdvice(found, horizon)),
     row('relative-costs', 'assumed', 'detail', [
       design.costUnit === 'relative' && message(relativeCostsNote),
     ]),
-    row('generic-machines', 'assumed', 'detail', [isGeneric(wish) && message(messages.generic)], []),
+    row('generic-machines', 'assumed', 'detail', [isGeneric(wish) && message(messages.generic)]),
     row('traffic', 'assumed', 'detail', trafficNotes(wish, found, horizon)),
     row(
       'disk-speed',
@@ -116,7 +113,7 @@ export function designRemarks(
       decidedBy === 'disk-speed' ? 'detail' : 'main',
       speedNotes(described, horizon).texts,
     ),
-    row('check-speed', 'todo', 'main', [decidedBy === 'disk-speed' && message(messages.checkSpeed)], []),
+    row('check-speed', 'todo', 'main', [decidedBy === 'disk-speed' && message(messages.checkSpeed)]),
     ...notes.map(({ kind, text }) => row(kind, ...notePlaces[kind], [text])),
     row('leaders', design.leaders ? 'todo' : 'assumed', 'main', leaderNotes(design, described)),
     row('links', 'assumed', 'detail', linkNotes(wish.plan, described)),
@@ -129,38 +126,27 @@ export function designRemarks(
       findings.filter(isUnusedKey).map((finding) => finding.message),
     ),
   ];
-  const textsWhere = (isWanted: (one: Row) => boolean) =>
-    rows.filter(isWanted).flatMap(({ texts }) => texts.flatMap((text) => text || []));
-  const details = textsWhere(({ keys, rank }) => keys.includes('notes') && rank === 'detail');
-  return {
-    ...fieldsOf(rows, language),
-    details: [...new Set(details.map((text) => render(text, language)))],
-    reason: render(paragraph(textsWhere(({ part }) => part === 'reason')), language),
-  };
+  const fields = fieldsOf(rows, language);
+  const reasons = fields.statements.flatMap(({ part, text }) => (part === 'reason' ? text : []));
+  return { ...fields, reason: render(paragraph(reasons), language) };
 }
 
 /** Returns the remarks of an answer without a design. `instead` are the changes that would allow one. */
 export function noDesignRemarks(wish: Wish, rejected: readonly Rejection[], instead: readonly Message[]) {
   const layouts = twoSiteNotes(wish);
   const rows = [
-    row('ruled-out', 'reason', 'vital', [refusalReason(wish, rejected)], []),
-    row('two-sites', 'why', 'main', [layouts.length > 0 && message(messages.twoSites)], []),
+    row('ruled-out', 'reason', 'vital', [refusalReason(wish, rejected)]),
+    row('two-sites', 'why', 'main', [layouts.length > 0 && message(messages.twoSites)]),
     ...layouts.map((layout, index) => row(`two-sites-${index + 1}`, 'why', 'main', [layout])),
-    row('instead', 'todo', 'main', instead, ['instead']),
+    row('instead', 'todo', 'main', instead),
   ];
   return fieldsOf(rows, wish.options.language);
 }
 
-function fieldsOf(rows: readonly Row[], language: Language) {
-  const { field, textsOf } = remarksFrom(rows);
-  const listed = (key: Key) => [...new Set(textsOf(key).map((text) => render(text, language)))];
-  return {
-    field: rendered<Remarked>(field, language),
-    doubts: listed('doubts'),
-    notes: listed('notes'),
-    offers: listed('offers'),
-    instead: listed('instead'),
-  };
+function fieldsOf(rows: readonly RemarkRow[], language: Language) {
+  const statements = rendered<readonly Remark[]>(remarksFrom(rows), language);
+  const instead = statements.flatMap(({ id, text }) => (id === 'instead' ? text : []));
+  return { statements, instead: [...new Set(instead)] };
 }
 
 function isGeneric(wish: Wish): boolean {

@@ -24,8 +24,6 @@ export interface NetworkResult extends Warned, Remarked {
   readonly leaders: readonly LeadersResult[];
   /** Absent unless another place for the leaders makes a write faster by a fifth, and by at least 2 ms. */
   readonly advice?: LeaderAdvice;
-  /** What a reader must know besides the figures. */
-  readonly notes: readonly Words[];
   readonly assumptions: readonly Words[];
 }
 

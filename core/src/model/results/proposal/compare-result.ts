@@ -45,12 +45,6 @@ export interface ComparedOption extends ApplicationWaits {
   readonly name: string;
   /** The edits that lead from today's files to this option, in their order. */
   readonly edits?: readonly string[];
-  /** What those edits change besides, what is left to do by hand, and what limits the comparison. */
-  readonly notes?: readonly string[];
-  /** Those of `notes` that only describe the edited files. A first screen leaves them out. */
-  readonly details?: readonly string[];
-  /** What those edits had to assume or leave open, each with the edit that settles it. */
-  readonly caveats?: readonly string[];
   /** The settings that differ from today's and that no model reads, such as `tikv.server.grpc-compression-type`. */
   readonly unmodelled?: readonly string[];
   /** Set in an editor while some figures are still being worked out. They are null or empty until then. */

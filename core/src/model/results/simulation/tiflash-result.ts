@@ -1,4 +1,3 @@
-import type { Words } from '../../../base/messages/rendered';
 import type { Interval } from '../../../base/units/quantity';
 
 /**
@@ -16,6 +15,4 @@ export interface TiflashResult {
   readonly coldBytes: Interval | null;
   /** The time at which the Compute Nodes have fetched `coldBytes`. */
   readonly warmMs: Interval | null;
-  /** The sentences of the verdict that are about these figures. */
-  readonly notes: readonly Words[];
 }

@@ -3,7 +3,6 @@
  * actually stored. All other byte figures are for one uncompressed copy.
  */
 
-import type { Words } from '../../../base/messages/rendered';
 import type { DecidingLimit } from '../resource';
 
 /** The limit that keeps the cluster from accepting all writes. */
@@ -58,8 +57,6 @@ export interface WritesResult {
    * the main cause of `fullMs`, or else of `lowSpaceMs`. Absent if no store missed any writes.
    */
   readonly keptLog?: { readonly store: string; readonly bytes: number; readonly fillsDisk: boolean };
-  /** Sentences that explain these figures. Absent if there are none. */
-  readonly notes?: readonly Words[];
   /**
    * The first limit that the `size` command finds. Present only if nothing happens in the simulation but the plan's
    * growth.

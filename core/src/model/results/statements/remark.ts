@@ -1,10 +1,10 @@
 /**
- * Defines what every statement of an answer has. A remark is a statement that the answer words itself, because a key of
- * its JSON holds the text. The command's summary lists the remarks among its other statements.
+ * Defines what every statement of an answer has. A remark is a statement that the answer words itself, and lists under
+ * `statements` in its JSON. The command's summary adds those that follow from the figures.
  */
 
 import type { Wording } from '../../../base/messages/message';
-import { type Unrendered, unpublished, type Words } from '../../../base/messages/rendered';
+import type { Unrendered, Words } from '../../../base/messages/rendered';
 import type { ConditionName, OutcomeStatus } from './conditions';
 
 /**
@@ -65,13 +65,13 @@ export interface Remark {
   readonly edit?: string | undefined;
 }
 
-/** A result with remarks. Its JSON has their texts under the released keys, and not the list. */
+/** A result or a verdict with remarks. */
 export interface Remarked {
-  readonly [unpublished]?: readonly Remark[];
+  readonly statements?: readonly Remark[];
 }
 
 export function remarksOf(result: Remarked): readonly Remark[] {
-  return result[unpublished] ?? [];
+  return result.statements ?? [];
 }
 
 /** The id of the remark with the title of the first error in the files. Only the step that fixes the errors shows it. */
@@ -103,24 +103,13 @@ export function warningsBesideRemarks({
   return warnings.filter((warning) => said.every(({ text }) => text !== warning));
 }
 
-/** One kind of remark, with the texts that apply. `keys` are the keys of the JSON that list them. */
-export type RemarkRow<Key extends string> = Omit<Remark, 'text' | 'fact'> & {
+/** One kind of remark, with the texts that apply. */
+export type RemarkRow = Omit<Remark, 'text' | 'fact'> & {
   readonly fact?: Wording | undefined;
-  readonly keys: readonly Key[];
   readonly texts: readonly (Wording | false | undefined)[];
 };
 
-/** Returns the remarks of the rows as the field of a result, and a function that gives the texts for a key of its JSON. */
-export function remarksFrom<Key extends string>(
-  rows: readonly RemarkRow<Key>[],
-): { readonly field: Required<Unrendered<Remarked>>; readonly textsOf: (key: Key) => Wording[] } {
-  const textsIn = ({ texts }: RemarkRow<Key>) => texts.flatMap((text) => text || []);
-  const remarks = rows.flatMap((row) => {
-    const { keys: _, texts: __, ...head } = row;
-    return textsIn(row).map((text) => ({ text, ...head }));
-  });
-  return {
-    field: { [unpublished]: remarks },
-    textsOf: (key: Key): Wording[] => rows.filter(({ keys }) => keys.includes(key)).flatMap(textsIn),
-  };
+/** Returns one remark for each text of the rows. */
+export function remarksFrom(rows: readonly RemarkRow[]): Unrendered<Remark>[] {
+  return rows.flatMap(({ texts, ...head }) => texts.flatMap((text) => (text ? { ...head, text } : [])));
 }

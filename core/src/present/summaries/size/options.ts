@@ -4,7 +4,6 @@ import { priceAfterOrder } from '../../../answers/size/prices/bill';
 import { withFields } from '../../../base/collections/lazy-fields';
 import { type Language, type Message, message, type Template, tr } from '../../../base/messages/message';
 import { asClause, paragraph } from '../../../base/messages/punctuation';
-import { unpublished } from '../../../base/messages/rendered';
 import { printHardwareBytes, printNumber } from '../../../base/units/print';
 import { chosenRemedy, type Remedy, shownRemedies } from '../../../model/results/remedy';
 import type { SizeResult } from '../../../model/results/size-result';
@@ -42,14 +41,14 @@ export function optionStatements(result: SizeResult, language: Language): Statem
   const isTableNews = purchases.length > 1 || purchases.some(({ event, until }) => event ?? until);
   const remedies = shownRemedies(result);
   const [first] = remedies;
-  const memory = first?.[unpublished]?.memory;
+  const memory = first?.parts?.memory;
   const memoryStep = statementsOf(
     { id: 'option', topic: 'memory:cure', part: 'todo', rank: 'vital' },
     memory && paragraph([sentenceOf(memory.title) ?? '', remedyNote({ ...memory, remains: [] }, language)]),
   );
   // An option that has the same cure for the memory does not repeat it.
   const ownPart = (remedy: Remedy) => {
-    const parts = remedy[unpublished];
+    const { parts } = remedy;
     return parts && parts.memory.settings === memory?.settings
       ? withFields(remedy, { settings: '', ...parts.rest })
       : remedy;

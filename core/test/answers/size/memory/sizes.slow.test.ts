@@ -4,6 +4,7 @@ import { compare } from '#core/index';
 import { readPlan } from '#core/input/formats/plan/read';
 import type { SizeResult } from '#core/model/results/size-result';
 import { size } from '../../../lazy-size/command';
+import { stated } from '../../../stated';
 
 const gib = 2 ** 30;
 
@@ -126,11 +127,8 @@ describe('a size from the documentation', () => {
     ['32 GB', false],
   ] as const)
     it(`is ${isNamed ? '' : 'not '}named for ${memory} without a workload`, () => {
-      const { notes = [] } = sized(`hardware: { tikv: { memory: ${memory} } }`, { cache: '' });
-      assert.equal(
-        notes.some((note) => /recommends 32 GB even for tests/.test(note)),
-        isNamed,
-      );
+      const notes = stated(sized(`hardware: { tikv: { memory: ${memory} } }`, { cache: '' }));
+      assert.equal(/recommends 32 GB even for tests/.test(notes), isNamed);
     });
 });
 
