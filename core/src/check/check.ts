@@ -88,7 +88,7 @@ export function toFindingResult(
   offered = offeredEdits(fixesOf([finding]), analysis),
   anchorAt?: (at: Place) => string,
 ): FindingResult {
-  const { code, severity, upstreamPath, topic, tags } = finding;
+  const { code, severity, upstreamPath } = finding;
   const format = (message: Finding['message']) => render(message, analysis.language);
   // A baseline (a stored list of accepted findings) recognises a finding by two hashes. The fingerprint is a hash of
   // the message, and the anchor is a hash of the place.
@@ -113,8 +113,6 @@ export function toFindingResult(
     }),
     ...hashesOf(finding),
     ...(upstreamPath === undefined ? {} : { upstreamPath }),
-    ...(topic === undefined ? {} : { topic }),
-    ...(tags === undefined ? {} : { tags }),
   };
 }
 

@@ -55,7 +55,6 @@ function resultFor(
   const dumps = dumpCommands(targetWithOptions);
   return {
     schema: 'regionwise/collect/1',
-    folder,
     dumps: dumps.map((dump) => standaloneDump(dump, folder, language)),
     script: collectScript(dumps, name, folder, language),
   };

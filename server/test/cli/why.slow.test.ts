@@ -148,10 +148,7 @@ describe('why on the command line', () => {
     );
     const store = parse('--store', '4').store;
     const [refusal] = store?.takesPeers ?? [];
-    assert.deepEqual(
-      [refusal?.code, refusal?.filter, refusal?.figures.lowSpaceRatio],
-      ['low-space', 'storage-threshold', 0.8],
-    );
+    assert.deepEqual([refusal?.code, refusal?.figures.lowSpaceRatio], ['low-space', 0.8]);
     assert.equal(parse('--region', '10', '--fail', 'store=10.0.1.2:20160').region?.peers[1]?.isDown, true);
   });
 });

@@ -24,14 +24,14 @@ export class Explainer {
   }
 
   /** Returns why one of PD's filters excludes a store, with a sentence. */
-  refusal({ filter, code, figures }: StoreRefusal): Unrendered<RefusalResult> {
+  refusal({ code, figures }: StoreRefusal): Unrendered<RefusalResult> {
     const sentence = refusalMessage(code, figures);
-    return { code, filter, sentence, figures };
+    return { code, sentence, figures };
   }
 
-  operator({ regionId, description, priority, steps }: Operator): Unrendered<OperatorWhy> {
+  operator({ description, priority, steps }: Operator): Unrendered<OperatorWhy> {
     const texts = steps.map((step) => stepMessage(step, this.nameOf));
-    return { regionId, description, priority, steps: texts };
+    return { description, priority, steps: texts };
   }
 
   /**

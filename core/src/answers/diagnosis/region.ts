@@ -12,7 +12,7 @@ import {
   type RegionExplanation,
   type RuleTargets,
 } from '../../engines/placement/explain/explain-region';
-import { isRegionSatisfied, isRuleSatisfied, type RuleFit } from '../../engines/placement/fit/region-fit';
+import { isRuleSatisfied, type RuleFit } from '../../engines/placement/fit/region-fit';
 import { isDown, isPending, type Peer, type Region } from '../../engines/placement/model/region';
 import type { PeerWhy, RegionWhy, RuleWhy, TargetWhy } from '../../model/results/why-result';
 import { explainStoreChoice } from './chosen';
@@ -62,7 +62,6 @@ export function whyRegion(
     why: {
       id: region.id > 0 ? region.id : null,
       peers: region.peers.map((peer) => peerWhy(explainer, region, peer)),
-      satisfied: fit === undefined ? need.what === 'well' : isRegionSatisfied(fit),
       rules: explanation.targets.map((targets) => ruleWhy(explainer, region, targets, explanation)),
       orphans: orphansOf(fit).map(({ storeId }) => explainer.nameOf(storeId)),
       operators: operators.map((operator) => explainer.operator(operator)),
@@ -138,8 +137,6 @@ function ruleWhy(
     role: rule?.role ?? 'voter',
     count,
     peers: peers.map(storeNameOf),
-    wrongRole: (ruleFit?.peersWithDifferentRole ?? []).map(storeNameOf),
-    isolationScore: ruleFit?.isolationScore ?? 0,
     sentence: ruleSentence(explainer, ruleFit, peers.length, count, replacedStoreId),
     stores: targets.stores.map(
       ({ storeId, refusals, distinctScore, regionScore }): Unrendered<TargetWhy> => ({

@@ -172,7 +172,7 @@ function refusalsByRules(
 ): readonly Unrendered<RefusalResult>[] {
   const usable = rules.filter(({ matches }) => matches);
   const refusal = (code: string, template: Template, args = {}): Unrendered<RefusalResult> => {
-    return { code, filter: 'rules', sentence: message(template, args), figures: {} };
+    return { code, sentence: message(template, args), figures: {} };
   };
   if (usable.length === 0) return [refusal('no-rule', messages.noRule)];
   if (isAllowedToLead) return [];

@@ -8,7 +8,7 @@ import type { Sheet } from '../../engines/formula/sheet';
 import { resourceNames } from '../../model/results/resource';
 import { dateAfter, deadlineName } from '../../model/results/size/dates';
 import type { Bottleneck, Use } from '../../model/results/size-result';
-import { roleOf, scopeName } from '../../model/sizing/components';
+import { scopeName } from '../../model/sizing/components';
 import { firstReasonOf, type Order, orderReasons } from './order';
 
 const messages = {
@@ -19,20 +19,6 @@ const messages = {
     'A store holds about {count} Regions. It needs tuning above {comfortable}, and becomes slow above {most}.',
   ),
   beforeFailure: tr('With all nodes up, {scope} uses {use} of its {resource}.'),
-};
-
-/** The figure that `--explain` derives for each component and resource. */
-const figureNames: Readonly<Record<string, string>> = {
-  'tikv disk-space': 'tikv.diskUse',
-  'tikv cpu': 'tikv.cpuUse',
-  'tikv regions': 'tikv.regionUse',
-  'tikv restore': 'restore.time',
-  'tikv iops': 'tikv.diskOperations',
-  'tikv disk-bandwidth': 'tikv.diskTraffic',
-  'tidb network': 'tidb.traffic',
-  'tidb cpu': 'tidb.use',
-  'pd timestamps': 'pd.timestampUse',
-  'tiflash disk-space': 'tiflash.disk',
 };
 
 /**
@@ -64,7 +50,6 @@ export function bottleneckOf(
   return {
     ...tightest,
     date,
-    figure: figureOf(tightest),
     share: use / limit,
     sentence: paragraph([
       ...(orderDueToFailure === undefined
@@ -83,11 +68,4 @@ function regionLimits(use: number, sheet: Sheet): Message {
     comfortable: printNumber(sheet.value('peers_comfortable')?.mid ?? 0),
     most: printNumber(most),
   });
-}
-
-/** Returns the name of the figure that explains a use. */
-function figureOf({ scope, component, resource }: Use): string {
-  if (resource === 'memory') return scope.startsWith('machine=') ? 'memory.machineUse' : 'memory.needed';
-  const role = roleOf(component);
-  return figureNames[`${role} ${resource}`] ?? `${role}.count`;
 }

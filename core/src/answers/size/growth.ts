@@ -60,8 +60,6 @@ export function growthOf(described: Description, today: string | undefined): Gro
           low: earliest,
           high: reachedAt('low', 'high')?.month ?? null,
           bytes: Math.round(limitBytes.mid),
-          lowBytes: Math.round(limitBytes.low),
-          highBytes: Math.round(limitBytes.high),
           date,
           sentence: message(template, {
             limit: name,

@@ -58,5 +58,5 @@ export function storeShareOf(
   const ofCopies = causeOf(copies, lasting, [ruleExcludes, storeWeight('region'), unevenZones, largeDisk]);
   const causes = [...ofCopies, ...causeOf(shares.leaders, fewLeaders.causes, manyLeaders.causes)];
   const isEmpty = copies < tolerance * even && (!isMeasured || ofCopies.length > 0);
-  return { ...shares, isMeasured, isEmpty, ...(causes.length > 0 && { cause: paragraph(causes) }) };
+  return { ...shares, isEmpty, ...(causes.length > 0 && { cause: paragraph(causes) }) };
 }

@@ -79,8 +79,6 @@ export interface FindingResult {
   readonly anchor?: string;
   /** The path of the value as TiDB Operator or the Kubernetes API server spells it. */
   readonly upstreamPath?: string;
-  readonly topic?: string;
-  readonly tags?: readonly ('deprecated' | 'unnecessary')[];
 }
 
 export interface FixResult {

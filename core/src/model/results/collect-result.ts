@@ -7,8 +7,6 @@ export interface CollectResult {
   /** The cluster's name and the path of its file. Both are absent if the command was given no file. */
   readonly cluster?: string;
   readonly path?: string;
-  /** The folder for the dumps. */
-  readonly folder: string;
   /** The POSIX shell script that saves all dumps, which is the command's text output. */
   readonly script: string;
   readonly dumps: readonly {
@@ -20,7 +18,5 @@ export interface CollectResult {
     readonly command: string;
     /** A command that fails if the file holds an error instead of the dump. */
     readonly check: string;
-    /** What the dump is for. */
-    readonly about: string;
   }[];
 }

@@ -187,8 +187,6 @@ export interface DesignPurchase {
   readonly untilMonth: number;
   /** For each component, `added` is the number of nodes to buy, and `count` the total after the purchase. */
   readonly nodes: readonly Pick<DesignNodes, 'component' | 'count' | 'added'>[];
-  /** The cost of all machines after the purchase, in the `costUnit` of the design. */
-  readonly machineCostPerMonth: number;
   /** The fraction of sampled futures in which the nodes are enough until `untilMonth`. */
   readonly holds: number;
   /** That fraction if a guessed cost of a query is at its middle. */

@@ -303,8 +303,6 @@ export interface Use {
 export interface Bottleneck extends Use {
   /** The calendar month of `month`, such as `2027-06`. Null if it is unknown. */
   readonly date: string | null;
-  /** The name of the figure with more detail, such as `tikv.diskUse`. */
-  readonly figure: string;
   /** The use as a fraction of the limit. Above 1, the resource is not enough. */
   readonly share: number;
   readonly sentence: Words;

@@ -86,7 +86,6 @@ export interface NodeNotUp {
 /** The reason why a filter of PD rejects a store. */
 export interface RefusalResult {
   readonly code: string;
-  readonly filter: string;
   readonly sentence: Words;
   /** The values that the filter compared, by name. */
   readonly figures: Figures;
@@ -159,7 +158,6 @@ export interface SchedulerWhy {
 }
 
 export interface OperatorWhy {
-  readonly regionId: number;
   readonly description: string;
   readonly priority: string;
   readonly steps: readonly Words[];
@@ -199,8 +197,6 @@ export interface StoreShare {
   readonly leaders: number;
   /** What each store would have if all had the same. */
   readonly even: number;
-  /** True if the figures are from a dump. Otherwise they are where the rules and the balancing lead. */
-  readonly isMeasured: boolean;
   /** True if the store gets next to no copies, and that will not change. */
   readonly isEmpty: boolean;
   /** Why the shares differ from `even`. Absent if they hardly do. */
@@ -233,7 +229,6 @@ export interface RegionWhy {
   /** Null for a Region that the user described instead of naming its id. */
   readonly id: number | null;
   readonly peers: readonly PeerWhy[];
-  readonly satisfied: boolean;
   /** The fit of each rule. If placement rules are off, only the replication settings are listed. */
   readonly rules: readonly RuleWhy[];
   /** The addresses of the peers that no rule needs. */
@@ -259,10 +254,6 @@ export interface RuleWhy {
   readonly role: string;
   readonly count: number;
   readonly peers: readonly string[];
-  /** The rule's peers whose role differs from the role that the rule requires. */
-  readonly wrongRole: readonly string[];
-  /** PD's score for how far apart the rule's peers are. Higher is better. */
-  readonly isolationScore: number;
   readonly sentence: Words;
   /** Every store, judged as a target for one more copy. */
   readonly stores: readonly TargetWhy[];

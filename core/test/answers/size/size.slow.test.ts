@@ -200,7 +200,6 @@ ${[0, 1, 2, 3].map((n) => `  - { host: 10.0.1.1, port: ${20160 + n}, status_port
     assert.equal(value(result, 'memory.blockCache', 'machine=10.0.1.1'), Math.round(230.4 * gib));
     assert.equal(value(result, 'memory.blockCacheUse', 'machine=10.0.1.1'), 1.8);
     assert.equal(result.budgets.find(({ scope }) => scope === '10.0.1.1')?.status, 'failed');
-    assert.equal(result.bottleneck?.figure, 'memory.machineUse');
     assert.equal(value(result, 'storage.capacity', '10.0.1.1:20161'), 2e12, 'a shared disk is divided');
     assert.equal(value(result, 'tikv.cores'), 32, 'and so are the cores');
   });

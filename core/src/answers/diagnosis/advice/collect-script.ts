@@ -1,6 +1,6 @@
 /** Writes the commands of `collect` as one script for people, and as separate commands for programs. */
 
-import { formatIn, type Language, tr, translate } from '../../../base/messages/message';
+import { formatIn, type Language, tr } from '../../../base/messages/message';
 import { sanitizeLine } from '../../../base/messages/sanitize';
 import { checkFunctions, saveCall, saveFunction, withFunctions } from '../../actions/save-output';
 import { shellWord } from '../../actions/shell';
@@ -66,7 +66,7 @@ export function collectScript(
 
 /** Returns a dump's commands, each with the shell functions that it needs, so that a program can run it alone. */
 export function standaloneDump(dump: DumpCommand, folder: string, language: Language) {
-  const { file, check, isOptional, about } = dump;
+  const { file, check, isOptional } = dump;
   const path = `${operandOf(folder)}/${file}`;
   const checks = checkFunctions([check]);
   const call = saveCall({ ...dump, path });
@@ -77,6 +77,5 @@ export function standaloneDump(dump: DumpCommand, folder: string, language: Lang
       checks,
       `${isOptional ? `[ ! -e ${shellWord(path)} ] || ` : ''}${check} ${shellWord(path)}`,
     ),
-    about: translate(about, language),
   };
 }

@@ -54,10 +54,8 @@ export function expectedOf(demand: Demand, orders: readonly Order[]): Unrendered
     isAlike ? message(messages.stated, { stated, day }) : message(messages.both, { stated, expected, day }),
   );
   return {
-    since: addDays(today, data.firstDay),
     dataFactor: demand.growing.data(0, 'mid'),
     storageFactor: storageGrowthOf(demand, 0),
-    queryFactor: demand.growing.queries(0, 'mid'),
     sentence: message(messages.sentence, { amounts: listOf(amounts) }),
     ...(isAlike && { isAlike }),
     ...(Number.isFinite(daysLeft) && {

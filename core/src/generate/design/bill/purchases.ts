@@ -5,7 +5,6 @@
 
 import { countersOf } from '../../../answers/size/count-nodes';
 import { allowedMisses, holdingShareOf } from '../../../answers/size/futures';
-import { cents } from '../../../answers/size/prices/bill';
 import { sum } from '../../../base/collections/sum';
 import type { Steps } from '../../../base/steps';
 import { hasGrowth } from '../../../model/capacity/limit/deciding';
@@ -147,9 +146,6 @@ function purchaseOf(
   previous: PurchaseStep | undefined,
 ): DesignPurchase {
   const { untilMonth, described } = step;
-  const costs = design.nodes.map(
-    (group) => (group.costPerMonth * countIn(step, group.component)) / (group.count || 1),
-  );
   return {
     month: previous?.untilMonth ?? 0,
     untilMonth,
@@ -162,7 +158,6 @@ function purchaseOf(
         added: count - (previous ? countIn(previous, component) : finalCount - added),
       };
     }),
-    machineCostPerMonth: cents(sum(costs)),
     holds: holdingShareOf(described, untilMonth),
     holdsAtAssumedCost: holdingShareOf(described, untilMonth, 'assumed'),
   };

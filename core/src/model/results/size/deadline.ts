@@ -25,12 +25,9 @@ export interface PurchaseDates {
 
 /** Says which amounts an answer uses, if the plan's figures are from an earlier day. */
 export interface Expected {
-  /** The day of the amount of data: `asOf`, or the day of a later dump. */
-  readonly since: string;
-  /** Today's data, space on disk and queries as multiples of the stated ones. */
+  /** Today's data and space on disk as multiples of the stated ones. */
   readonly dataFactor: number;
   readonly storageFactor: number;
-  readonly queryFactor: number;
   /** The stated and the expected amounts, with the day. */
   readonly sentence: Words;
   /** True if the expected amounts are within 1 % of the stated ones, and decide nothing. `sentence` then has only the stated ones. */

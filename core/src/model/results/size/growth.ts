@@ -29,9 +29,7 @@ export interface GrowthLimit {
   readonly low: number;
   /** `month` in the most favourable case. Null if that case never reaches the limit. */
   readonly high: number | null;
-  /** The amount of data at which the limit is reached, followed by its low and high estimates. */
+  /** The amount of data at which the limit is reached. */
   readonly bytes: number;
-  readonly lowBytes: number;
-  readonly highBytes: number;
   readonly sentence: Words;
 }
