@@ -13,7 +13,7 @@ export type ScreensUse = 'compare' | 'rewrite' | 'ignore';
 const shownCharacters = 400;
 
 /** These commands print their text and their JSON from the same result. `survive` and `design` compute less for the text. */
-const haveOneResult = ['change', 'compare', 'import', 'simulate', 'size', 'why'];
+const haveOneResult = ['change', 'compare', 'import', 'maintenance', 'network', 'simulate', 'size', 'why'];
 
 /** Returns the lines that explain the failure of a case, and none if it passes. */
 export async function runCase(folder: string, product: Product, use: ScreensUse): Promise<string[]> {
