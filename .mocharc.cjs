@@ -8,9 +8,9 @@ module.exports = {
   // `npx mocha FILE` runs the sources. `tools/mocha/main.mjs` runs a bundle.
   require: process.env.TESTS_FOLDER ? ['./tools/mocha/bundled.cjs'] : ['tsx/cjs', './tools/mocha/seed.ts'],
   // The limit finds a test that hangs. Properties that draw more cases get more time.
-  // The slow tests run beside the editor's with a lower priority, so they may wait long for a core.
+  // CI runs the tests beside the editor's with a lower priority, so they may wait long for a core.
   timeout:
-    (process.env.TESTS_ARE_SLOW ? 900_000 : 60_000) *
+    (process.env.TESTS_FOLDER ? 900_000 : 60_000) *
     Math.max(1, 5 * (Number(process.env.PROPERTY_FACTOR) || 0)),
   'node-option': flags.map((flag) => flag.slice('--'.length)),
   parallel: true,

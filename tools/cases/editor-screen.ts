@@ -11,12 +11,12 @@ import { severities } from './case';
  * Opens each YAML file in a language server of this thread, and returns one screen for each. The client cannot refresh
  * what it shows, so the server gives only final answers. Throws if the server logs an error.
  */
-export async function editorScreen(folder: string, today: () => string): Promise<string> {
+export async function editorScreen(folder: string): Promise<string> {
   const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .map((path) => path.replaceAll('\\', '/'))
     .filter((path) => /\.ya?ml$/.test(path))
     .sort();
-  const client = await LanguageClient.ready({ here: true, today, root: pathToFileURL(folder).href });
+  const client = await LanguageClient.ready({ here: true, root: pathToFileURL(folder).href });
   try {
     const screens: string[] = [];
     for (const path of paths) {

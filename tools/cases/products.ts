@@ -26,15 +26,12 @@ export type Product = (task: Task, limitMs: number) => Promise<TaskOutcome>;
 
 const env = { PATH: process.env.PATH, NO_COLOR: '1', LC_ALL: 'C.UTF-8' };
 
-/** The date is fixed, so that the screens are the same on every day. */
-const today = () => '2027-01-01';
-
 /** Runs the task in this thread, which nothing can interrupt. */
 export async function productHere({ args, cwd, wantsJson }: Task): Promise<TaskOutcome> {
-  if (args === undefined) return { code: 0, out: await editorScreen(cwd, today), err: '' };
+  if (args === undefined) return { code: 0, out: await editorScreen(cwd), err: '' };
   const results: object[] = [];
   const onResult = (result: object) => void results.push(result);
-  const outcome = await runInProcess({ args, cwd, env, onResult, today });
+  const outcome = await runInProcess({ args, cwd, env, onResult });
   const [result] = results;
   return { ...outcome, json: wantsJson && result ? printable(toJson(result)) : undefined };
 }

@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import { buildSync } from 'esbuild';
 import { nodeFlags } from '../node-flags';
+import { onTestDay } from '../test-day';
 import type { Errand, ThreadData } from './command-thread';
 import type { Outcome } from './in-process';
 
@@ -19,8 +20,10 @@ export interface RunOptions {
   readonly alone?: boolean;
 }
 
-/** Longer than any answer takes: who waits for ever fails, and does not stop the tests. */
-const patienceMs = 120_000;
+/** A command that has not ended by then hangs. On a busy machine, a slow test may get only a tenth of a core. */
+const patienceMs = 900_000;
+
+const commandFlags = [...nodeFlags, onTestDay];
 
 /** Makes root become `nobody`. That happens inside Node, which may be installed where only root can read it. */
 const asNobody =
@@ -117,7 +120,7 @@ export class Desk {
     const command = builtCommand();
     const isRoot = process.getuid?.() === 0;
     if (humbly && isRoot) chmodSync(this.folder, 0o755);
-    const flags = humbly && isRoot ? [...nodeFlags, asNobody] : nodeFlags;
+    const flags = humbly && isRoot ? [...commandFlags, asNobody] : commandFlags;
     const done = spawnSync(process.execPath, [...flags, command, ...args], {
       cwd: this.folder,
       input: stdin,
@@ -130,7 +133,7 @@ export class Desk {
 
   /** The same through a shell, the command as `regionwise`. */
   shell(script: string, { shell = 'sh' }: { readonly shell?: 'sh' | 'bash' } = {}): Outcome {
-    const text = `regionwise() { "${process.execPath}" ${nodeFlags.join(' ')} "${builtCommand()}" "$@"; }\n${script}`;
+    const text = `regionwise() { "${process.execPath}" '${commandFlags.join("' '")}' "${builtCommand()}" "$@"; }\n${script}`;
     const done = spawnSync(shell, ['-c', text], {
       cwd: this.folder,
       env: { PATH: process.env.PATH, LC_ALL: 'C' },

@@ -1,14 +1,14 @@
 import { Readable } from 'node:stream';
 import { run } from '#server/cli/run';
 import { printable } from '#server/cli/text/colour';
-import { today as clock } from '#server/today';
+import { testDay } from '../test-day';
 
 export interface Invocation {
   readonly args: readonly string[];
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly stdin?: Uint8Array;
-  /** Replaces the clock's date. */
+  /** Gives the date, by default `testDay`. */
   readonly today?: () => string;
   /** Told of each write to standard output. */
   readonly onOut?: (text: string) => void;
@@ -31,7 +31,7 @@ export async function runInProcess({
   cwd,
   env,
   stdin = new Uint8Array(),
-  today = clock,
+  today = () => testDay,
   onOut,
   onResult,
   showMeanwhile,

@@ -140,8 +140,7 @@ function rulesFor(options: AlertsOptions, folder = 'orders') {
   return { ...answer.result, text: printRuleFile(answer.result, options.language ?? 'en') };
 }
 
-describe('the alerts in promtool', function () {
-  this.timeout(60_000);
+describe('the alerts in promtool', () => {
   let cwd = '';
   let plain = '';
   before(() => {

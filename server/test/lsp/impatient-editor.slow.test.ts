@@ -74,6 +74,8 @@ describe('language server: an impatient editor', () => {
         const client = await LanguageClient.ready({
           files,
           pull: true,
+          // The law also holds when the server gives up waiting.
+          delayOf: (delayMs) => delayMs,
           beforeRead: () => sleep(readMs),
           capabilities: {
             window: { workDoneProgress: true },

@@ -18,7 +18,7 @@ import { namesAmong } from '#core/workspace';
 import type { ReadFileAnswer } from '#server/protocol/files';
 import type { StatusParams } from '#server/protocol/requests';
 import { BatchingWriter } from './batching-writer';
-import { serverHere } from './server-here';
+import { serverHere, type TestClock } from './server-here';
 import { type RunningServer, serverProcess } from './server-process';
 
 /** The server that is tested and measured: the one that ships, or another build of it. */
@@ -27,13 +27,12 @@ export const serverBundle = process.env.REGIONWISE_SERVER ?? 'server/bin/server.
 /** The bundled tests keep most servers in their own process. `npx mocha FILE` and the benchmarks start the built server. */
 const sharesProcess = Boolean(process.env.TESTS_FOLDER) && !process.env.REGIONWISE_SERVER;
 
-export interface ClientOptions {
+/** The clock applies only to a server that runs inside the test's process. */
+export interface ClientOptions extends TestClock {
   /** Always starts the bundle in a process of its own, with a real worker and empty caches. */
   readonly alone?: boolean;
   /** Always runs the server inside the test's process. */
   readonly here?: boolean;
-  /** Replaces the clock's date in a server that runs inside the test's process. */
-  readonly today?: () => string;
   /** The script of another server, to be measured beside ours. */
   readonly script?: string;
   /** What stands between the script and `--stdio`. */
@@ -140,7 +139,7 @@ export class LanguageClient {
   static async ready(options: ClientOptions = {}): Promise<LanguageClient> {
     const client =
       options.here || (sharesProcess && !options.alone && options.script === undefined)
-        ? new LanguageClient(serverHere(options.today), options)
+        ? new LanguageClient(serverHere(options), options)
         : LanguageClient.spawn(options);
     await client.initialize();
     return client;

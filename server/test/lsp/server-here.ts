@@ -11,14 +11,28 @@ import { lifeCycle } from '#server/lsp/life-cycle';
 import { nodeHost } from '#server/lsp/node';
 import { serve } from '#server/lsp/server';
 import { WorkerProgram } from '#server/lsp/work/program';
-import { today as clock } from '#server/today';
+import { testDay } from '../test-day';
 import type { RunningServer } from './server-process';
 
 /** Holds true while the code of a worker runs. */
 export const insideWorker = new AsyncLocalStorage<boolean>();
 
+/** Replaces the clock of a server. */
+export interface TestClock {
+  /** Gives the date, by default `testDay`. */
+  readonly today?: () => string;
+  /** Gives the delay that a timer really gets, or undefined if it must never fire. */
+  readonly delayOf?: (delayMs: number) => number | undefined;
+}
+
+/**
+ * The server's timers of a second or more give up on something, such as a read or its worker. They would fire only on a
+ * slow machine, so in tests they never do.
+ */
+const withoutGivingUp = (delayMs: number) => (delayMs < 1000 ? delayMs : undefined);
+
 /** Starts a server. After `end`, none of its timers, jobs and watchers runs any more. */
-export function serverHere(today = clock): RunningServer {
+export function serverHere({ today = () => testDay, delayOf = withoutGivingUp }: TestClock): RunningServer {
   const [input, output] = [new PassThrough(), new PassThrough()];
   const connection = createConnection(new StreamMessageReader(input), new StreamMessageWriter(output), {
     messageStrategy: lifeCycle(),
@@ -32,7 +46,10 @@ export function serverHere(today = clock): RunningServer {
     ...services,
     today,
     defer: (task) => services.defer(whileAlive(task)),
-    after: (delayMs, task) => setTimeout(whileAlive(task), delayMs).unref(),
+    after: (wantedMs, task) => {
+      const delayMs = delayOf(wantedMs);
+      if (delayMs !== undefined) setTimeout(whileAlive(task), delayMs).unref();
+    },
     watchFolder: (uri, onChanged) => {
       const stop = services.watchFolder?.(uri, onChanged);
       void exit.then(stop);

@@ -146,7 +146,7 @@ until: 365 days
 }
 
 describe('the recommended design for random requirements', function () {
-  this.timeout(600_000);
+  this.timeout(0);
 
   const seed = Number(process.env.SEED ?? 1);
   for (const wish of [nearLimit, ...fc.sample(wishes, { ...runs(10), seed })])

@@ -216,7 +216,7 @@ describe('compare --output', () => {
       for (const [path, pattern] of Object.entries(written))
         assert.match(readFileSync(at(`wanted/${path}`), 'utf8'), pattern);
       const again = desk.run(['compare', 'wanted', '--format', 'json']);
-      // Two close days can round to different digits, so they are compared as numbers.
+      // Two close days can round to different digits, so they are compared as numbers. From `testDay`, both are in one month.
       const [shownDays, days] = [table, again].map(({ out }) => JSON.parse(out).options.at(-1).daysLeft);
       assert.ok(
         days === shownDays || Math.abs(days / shownDays - 1) < 0.005,

@@ -35,8 +35,7 @@ function resultOf<T>(answer: { ok: true; result: T } | { ok: false; problem: str
   return answer.result;
 }
 
-describe('the overview of the samples', function () {
-  this.timeout(120_000);
+describe('the overview of the samples', () => {
   let all: Extract<ReturnType<typeof overview>, { ok: true }>['result'];
   before(() => {
     all = resultOf(overview(samples.flatMap(filesOf), { today }));

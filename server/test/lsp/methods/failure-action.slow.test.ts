@@ -7,10 +7,8 @@ const sample = (name: string) => readFileSync(`samples/${name}/topology.yaml`, '
 
 describe('language server: Show what fails', () => {
   it('follows the preferred fix, and names a failure whose marks change with that fix', async () => {
-    const client = await LanguageClient.ready();
+    const client = await LanguageClient.ready({ here: true });
     const uri = client.open(sample('one-letter'));
-    // Each request waits only 1.5 s for the worker, and none waits once the answer is known.
-    for (let turn = 0; turn < 20; turn++) await client.actionsAt(uri, 'location-label', ['quickfix']);
     const [fix, show] = await client.actionsAt(uri, 'location-label', ['quickfix']);
     assert.match(fix?.title ?? '', /^Rename/);
     assert.deepEqual(

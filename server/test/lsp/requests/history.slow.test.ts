@@ -2,9 +2,9 @@ import { strict as assert } from 'node:assert';
 import type { WorkspaceEdit } from 'vscode-languageserver';
 import { addDays } from '#core/base/units/day';
 import { type ImportParams, type ImportResponse, reviewSlot } from '#server/protocol/import';
-import { today } from '#server/today';
 import { topologyText } from '../../cli/command';
 import { textOf } from '../../report/fixture';
+import { testDay } from '../../test-day';
 import { LanguageClient } from '../language-client';
 
 const topology = topologyText(3, 2);
@@ -13,11 +13,11 @@ const stores = [1, 2, 3].flatMap((zone) => [`${zone}.1`, `${zone}.2`]);
 const exported = [
   ['"Time"', ...stores.map((store) => `"10.0.${store}:20180"`)],
   ...Array.from({ length: 31 }, (_, day) => [
-    Date.parse(addDays(today(), day - 30)),
+    Date.parse(addDays(testDay, day - 30)),
     ...stores.map(() => (940 + 2 * day) * 1e9),
   ]),
 ].join('\r\n');
-const plan = `asOf: ${addDays(today(), -30)}
+const plan = `asOf: ${addDays(testDay, -30)}
 workload: { sizeOnDisk: 5.64 TB, growthOnDisk: 2 GB/day }
 hardware: { tikv: { disk: 2 TB } }
 `;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { SimulateAnswer } from '#server/protocol/requests';
 import { topology } from '../../../../tools/bench/topologies';
 import { runInThread } from '../../cli/command';
-import { LanguageClient } from '../language-client';
+import { type ClientOptions, LanguageClient } from '../language-client';
 import { healthy } from '../topologies';
 
 /** Long enough to be played for some seconds. */
@@ -19,9 +19,12 @@ interface Progress {
 }
 
 /** A client that shows progress; `onProgress` gets what it is told. */
-async function withProgress(onProgress: (token: string, value: Progress) => void): Promise<LanguageClient> {
+async function withProgress(
+  onProgress: (token: string, value: Progress) => void,
+  options: ClientOptions = { alone: true },
+): Promise<LanguageClient> {
   const client = await LanguageClient.ready({
-    alone: true,
+    ...options,
     capabilities: { window: { workDoneProgress: true } },
   });
   client.connection.onUnhandledProgress(({ token, value }) => onProgress(String(token), value as Progress));
@@ -38,7 +41,8 @@ describe('language server: long work', () => {
     const uri = client.open(large);
     await client.diagnostics(uri);
     let answer: SimulateAnswer | null | undefined;
-    const played = simulate(client, uri).then((found) => {
+    // With a token, the progress begins at once, however soon the simulation ends.
+    const played = simulate(client, uri, 'zone=z1', { workDoneToken: 'first' }).then((found) => {
       answer = found;
     });
     const position = client.position(uri, 'location-labels');
@@ -71,10 +75,13 @@ describe('language server: long work', () => {
 
   it('stops when the user cancels its progress', async () => {
     let begun = 0;
-    const client: LanguageClient = await withProgress((token, { kind }) => {
+    const cancelFirst = (token: string, { kind }: Progress) => {
       if (kind !== 'begin' || ++begun > 1) return;
       void client.connection.sendNotification('window/workDoneProgress/cancel', { token });
-    });
+    };
+    // A fast machine would end the simulation before the server begins a progress of its own.
+    const delayOf = (delayMs: number) => (delayMs < 1000 ? 0 : undefined);
+    const client: LanguageClient = await withProgress(cancelFirst, { here: true, delayOf });
     const uri = client.open(large);
     assert.equal(await simulate(client, uri), null);
     assert.match((await simulate(client, uri))?.sentence ?? '', /z1/);
