@@ -43,7 +43,7 @@ async function readFiles(uris: readonly Uri[]): Promise<NonNullable<SampleAction
     // Bytes that are no text all become U+FFFD, which would compress far too well.
     if (text.includes('\ufffd'))
       return l10n.t(
-        '{0} is compressed or has binary values. Unpack it, export it with --hex-blob, or give it to `regionwise import`.',
+        '{0} is compressed, has binary values, or is not UTF-8. Unpack it, export it with --hex-blob, or save it as UTF-8. `regionwise import` also reads compressed files and binary values.',
         path,
       );
     files.push({ path, text });
