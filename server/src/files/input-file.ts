@@ -52,7 +52,8 @@ export function toRelatedFile(path: string, read: FileRead | undefined): InputFi
   const isHarmless = isDeadLink
     ? !/rule|polic|placement|store/i.test(nameOf(path))
     : read.unreadable === 'EISDIR';
-  if (!isOwn && (read.bytes !== undefined || isHarmless)) return undefined;
+  const isDataDump = read.bytes !== undefined && !/polic|placement|schema|variables/i.test(nameOf(path));
+  if (!isOwn && (isDataDump || isHarmless)) return undefined;
   return { path, text: '', unreadable: whyUnreadable(path, read, maxBytesOf(path)) };
 }
 

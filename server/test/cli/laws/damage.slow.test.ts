@@ -71,6 +71,22 @@ describe('a damaged file that decides the answer improves no mark and no exit co
   }
 });
 
+describe('an SQL file above the limit of 8 MiB', () => {
+  const text = 'INSERT INTO t VALUES (1);\n'.repeat(330_000);
+  for (const [name, mark] of [
+    ['policies.sql', '?'],
+    ['schema.sql', '?'],
+    ['shop.orders.000000000.sql', '✓'],
+  ] as const)
+    it(`gives ${mark} as ${name}`, () =>
+      withDesk({ 'topology.yaml': topology, [name]: text }, (desk) => {
+        for (const operand of ['.', 'topology.yaml']) {
+          const answer = ask(desk, 'survive PATH --require zone', operand);
+          assert.deepEqual([answer.mark, answer.out.includes(name)], [mark, mark === '?'], answer.out);
+        }
+      }));
+});
+
 describe('a damaged file of a sample improves no mark and no exit code in silence', () => {
   // The other two have several versions of a cluster, of which one could take the place of another.
   const names = readdirSync('samples').filter(
