@@ -117,6 +117,7 @@ function orderOf(described: Description, demand: Demand, counter: NodeCounter, h
   const firstShortMonth = isShort ? (fewest(isShortAt, 0, horizon) ?? horizon) : undefined;
   const add = newNodesOf(described, counts, component);
   const firstLacks = firstShortMonth === undefined ? [] : lacksBy(firstShortMonth);
+  const onlyFillsDisk = firstLacks.length > 0 && firstLacks.every((lack) => 'isFirstTarget' in lack);
   // The resource that decides the last count may have room on the first day, as the disks do beside a nightly job.
   const lacking = firstLacks.flatMap((lack) => ('resource' in lack ? lack.resource : []));
   const candidates = [...lacking.filter((one) => one === because), ...lacking];
@@ -158,6 +159,7 @@ function orderOf(described: Description, demand: Demand, counter: NodeCounter, h
             ...shortageTime(isShortAt, firstShortMonth, demand),
             allUp,
             ...(firstResource && { resource: firstResource }),
+            ...(onlyFillsDisk && { only: 'fills-disk' }),
             ...(lostLevel && { lost: lostLevel }),
             ...(component === 'tikv' && writeStopOf(described) && { refusesWrites: true }),
           },

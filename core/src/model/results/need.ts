@@ -89,6 +89,11 @@ export interface Shortage extends Deadline {
   /** The resource that runs short first, if another one decides the count. */
   readonly resource?: Resource;
   /**
+   * Set if a repair only fills one disk to its limit, and goes on elsewhere. The service is safe then, so even an order
+   * for today is a warning.
+   */
+  readonly only?: 'fills-disk';
+  /**
    * `machine`, or a label such as `zone`: after the loss of one such domain, there is no room to rebuild its copies.
    * Set only if the domain has more than one store.
    */

@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { check, simulate, survive, why } from '#core/index';
+import { shortageMark } from '#core/model/results/outcome';
 import { size } from '../../lazy-size/library';
 import { threeZones } from '../../three-zones';
 
@@ -26,6 +27,16 @@ describe('the remedies for a repair that fills a disk', () => {
         expected,
       );
     });
+
+  it('answer a warning, because PD goes on in another zone and the service is safe', () => {
+    const answer = size(planWith(''));
+    assert.ok(answer.ok);
+    const { outcome, needs } = answer.result;
+    assert.deepEqual(
+      [outcome.status, needs[0]?.short && shortageMark(needs[0].short)],
+      ['warning', 'warning'],
+    );
+  });
 
   it('keep a one-time price out of the monthly cost', () => {
     const answer = size(planWith('prices: { node: 9000 USD }'));
