@@ -127,7 +127,17 @@ describe('why on the command line', () => {
 
   it('json: has the documented keys', () => {
     const parse = (...args: string[]) => JSON.parse(why('--format', 'json', ...args).out) as WhyResult;
-    const common = ['schema', 'outcome', 'cluster', 'path', 'question', 'failed', 'verdict', 'next'];
+    const common = [
+      'schema',
+      'outcome',
+      'cluster',
+      'path',
+      'question',
+      'failed',
+      'verdict',
+      'statements',
+      'next',
+    ];
     const overall = parse();
     assert.deepEqual(Object.keys(overall), [
       ...common,

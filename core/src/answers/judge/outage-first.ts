@@ -23,7 +23,7 @@ import { commandTargetOf } from '../diagnosis/advice/command-target';
 import { commandsWithSetup } from '../diagnosis/advice/next-steps';
 import { nextStepsFrom } from '../diagnosis/advice/reached';
 import { causeTopic } from '../diagnosis/points';
-import { withDownPeers } from './down-peers-first';
+import { withDownPeers } from './behind/down-peers-first';
 import { type OutageNow, outageNow } from './outage-now';
 
 const headlines = {

@@ -11,7 +11,7 @@ import { atMeasuredQps } from '../conditions/measured-load';
 import { type AfterStop, type StopBreach, statedLoadsOf, stopBreachesOf } from '../conditions/stop-breaches';
 import type { Models } from '../judge/after-loss';
 import { mayLoseQuorum } from '../judge/after-loss';
-import { suspectStoresOf } from '../judge/lagging-peers';
+import { suspectStoresOf } from '../judge/behind/lagging-peers';
 import { acceptedModels, groupingDomains, modelsToJudge } from '../judge/losses';
 import { survivalModels } from '../judge/model';
 import { afterStop, lossByStop, stopDomainOf } from '../judge/planned/after-stop';

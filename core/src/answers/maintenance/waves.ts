@@ -9,8 +9,8 @@ import { isBeyond } from '../../model/capacity/usage';
 import { atLikelyLocation, domainOf, type Node } from '../../model/description/nodes';
 import type { ConditionName } from '../../model/results/outcome';
 import { busyShare } from '../../model/results/overload';
+import { lagOf, suspectStoresOf } from '../judge/behind/lagging-peers';
 import { storesInGuessedZones } from '../judge/guessed-zones';
-import { lagOf, suspectStoresOf } from '../judge/lagging-peers';
 import type { MaintainedMachine } from './machines';
 import type { JudgedStop, StopJudge } from './stops';
 

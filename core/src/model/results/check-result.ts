@@ -1,4 +1,4 @@
-/** Defines the JSON of the `check` command. Within a schema version, keys may be added but never renamed. */
+/** Defines the JSON of the `check` command. */
 
 import type { Severity } from '../../base/findings/finding';
 import type { TextRange } from '../../base/text/tree/lines';

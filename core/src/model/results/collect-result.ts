@@ -1,7 +1,4 @@
-/**
- * The JSON of the `collect` command, which lists the shell commands that save a cluster's dumps. Within a schema
- * version, keys may be added but never renamed.
- */
+/** The JSON of the `collect` command, which lists the shell commands that save a cluster's dumps. */
 export interface CollectResult {
   readonly schema: 'regionwise/collect/1';
   /** The cluster's name and the path of its file. Both are absent if the command was given no file. */

@@ -1,7 +1,6 @@
 /**
- * Defines the JSON of the `design` command, which proposes the machines and node counts for a workload. Within a
- * schema version, keys may be added but never renamed. `Warned` has the fields that all answers share, such as
- * `outcome`.
+ * Defines the JSON of the `design` command, which proposes the machines and node counts for a workload. `Warned` has
+ * the fields that all answers share, such as `outcome`.
  */
 
 import { type Message, message, tr } from '../../base/messages/message';

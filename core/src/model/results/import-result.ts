@@ -1,6 +1,6 @@
 /**
- * Defines the JSON of the `import` command, which writes a topology and a plan from the output of other tools. Within
- * a schema version, keys may be added but never renamed. Unknown values are absent.
+ * Defines the JSON of the `import` command, which writes a topology and a plan from the output of other tools. Unknown
+ * values are absent.
  */
 
 import type { Role } from '../../base/facts/roles';

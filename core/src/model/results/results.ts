@@ -1,7 +1,4 @@
-/**
- * Defines the JSON of the `survive` and `simulate` commands. Within a schema version, keys may be added but
- * never renamed. The type `Words` is text in the user's language.
- */
+/** Defines the JSON of the `survive` and `simulate` commands. The type `Words` is text in the user's language. */
 
 import type { Words } from '../../base/messages/rendered';
 import type { Absence } from './absences';

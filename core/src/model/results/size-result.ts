@@ -1,6 +1,6 @@
 /**
- * Defines the JSON of the `size` command. Within a schema version, keys may be added but never renamed. `Words` is
- * text in the user's language. An `Interval` is a low, middle and high estimate. Months count from today, which is 0.
+ * Defines the JSON of the `size` command. `Words` is text in the user's language. An `Interval` is a low, middle and
+ * high estimate. Months count from today, which is 0.
  */
 
 import type { Words } from '../../base/messages/rendered';

@@ -1,11 +1,7 @@
 /**
- * Defines the JSON of the `why` command, which explains what PD does or cannot do. Within a schema version, keys may
- * be added but never renamed. `Words` is text in the user's language.
- *
- * The file uses PD's terms:
- * - An operator is a planned change to one Region.
- * - A checker repairs Regions, and a scheduler balances them.
- * - A filter rejects stores for a move.
+ * Defines the JSON of the `why` command, which explains what PD does or cannot do. `Words` is text in the user's
+ * language.  The file uses PD's terms: - An operator is a planned change to one Region. - A checker repairs Regions,
+ * and a scheduler balances them. - A filter rejects stores for a move.
  */
 
 import type { Words } from '../../base/messages/rendered';

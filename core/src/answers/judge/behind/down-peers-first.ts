@@ -1,13 +1,13 @@
 /** Words the doubt that a down peer on a running store raises, in the same way for every answer. */
 
-import { message, tr } from '../../base/messages/message';
-import { abbreviatedList } from '../../base/messages/name-lists';
-import type { Unrendered } from '../../base/messages/rendered';
-import type { Description } from '../../model/description/describe';
-import type { AnswerOutcome } from '../../model/results/outcome';
-import { trouble, withCheck, withRemarks } from '../../model/results/verdict';
+import { message, tr } from '../../../base/messages/message';
+import { abbreviatedList } from '../../../base/messages/name-lists';
+import type { Unrendered } from '../../../base/messages/rendered';
+import type { Description } from '../../../model/description/describe';
+import type { AnswerOutcome } from '../../../model/results/outcome';
+import { trouble, withCheck, withRemarks } from '../../../model/results/verdict';
+import { survivalModels } from '../model';
 import { downPeersOf } from './lagging-peers';
-import { survivalModels } from './model';
 
 const messages = {
   headline: {

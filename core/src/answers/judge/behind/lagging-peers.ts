@@ -1,13 +1,13 @@
 /** Finds the running stores that are behind, and counts the Regions that lose their majority only because of that. */
 
-import { remembered } from '../../base/collections/remembered';
-import { type Message, message, tr } from '../../base/messages/message';
-import { isDown, isPending, type Peer, type Region } from '../../engines/placement/model/region';
-import { type FailureDomain, membersAmong } from '../../model/description/failures/levels';
-import type { Node } from '../../model/description/nodes';
-import { CopysetBuilder } from './copies/copyset-builder';
-import { Copysets } from './copies/copysets';
-import type { SurvivalModel } from './model';
+import { remembered } from '../../../base/collections/remembered';
+import { type Message, message, tr } from '../../../base/messages/message';
+import { isDown, isPending, type Peer, type Region } from '../../../engines/placement/model/region';
+import { type FailureDomain, membersAmong } from '../../../model/description/failures/levels';
+import type { Node } from '../../../model/description/nodes';
+import { CopysetBuilder } from '../copies/copyset-builder';
+import { Copysets } from '../copies/copysets';
+import type { SurvivalModel } from '../model';
 
 const comesBack = tr('the down replicas come back');
 

@@ -1,7 +1,6 @@
 /**
- * Defines the JSON of the `change` command, which plans the steps from one topology to another. Within a schema
- * version, keys may be added but never renamed. `Words` is text in the user's language, and `Warned` has the fields
- * that all answers share.
+ * Defines the JSON of the `change` command, which plans the steps from one topology to another. `Words` is text in the
+ * user's language, and `Warned` has the fields that all answers share.
  */
 
 import type { Unrendered, Words } from '../../../base/messages/rendered';

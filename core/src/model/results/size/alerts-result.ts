@@ -1,4 +1,4 @@
-/** Defines the JSON of the `alerts` command. Within a schema version, keys may be added but never renamed. */
+/** Defines the JSON of the `alerts` command. */
 
 import type { Words } from '../../../base/messages/rendered';
 import type { Warned } from '../results';
