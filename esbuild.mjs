@@ -40,8 +40,12 @@ const shared = {
   },
   tsconfig: 'tsconfig.base.json',
   mainFields: ['module', 'main'],
-  // This build calls the platform's own `TextDecoder`. The one for Node has the tables of all legacy encodings.
-  alias: { '@exodus/bytes/encoding-browser.js': './node_modules/@exodus/bytes/encoding-browser.browser.js' },
+  alias: {
+    // This build calls the platform's own `TextDecoder`. The one for Node has the tables of all legacy encodings.
+    '@exodus/bytes/encoding-browser.js': './node_modules/@exodus/bytes/encoding-browser.browser.js',
+    // This build needs no module of Node. The one for Node is slower, because it reads `process.env` for each token.
+    yaml: './node_modules/yaml/browser/index.js',
+  },
 };
 const node = { ...shared, platform: 'node', format: 'cjs', target: 'node20' };
 const browser = { ...shared, platform: 'browser', mainFields: ['browser', 'module', 'main'] };
@@ -51,7 +55,6 @@ const both = {
   format: 'cjs',
   conditions: ['node', 'browser', 'module'],
   external: ['vscode', 'node:*', ...builtinModules],
-  alias: { ...shared.alias, yaml: './node_modules/yaml/browser/index.js' },
 };
 
 /** One row a bundle: its file, its entry, and where it runs. */
@@ -59,8 +62,8 @@ const shipped = [
   { file: 'extension.js', entry: 'extension/src/main.ts', options: both },
   { file: 'server.js', entry: 'server/src/lsp/main.ts', options: { ...both, charset: 'ascii' } },
   { file: 'cli.cjs', entry: 'server/src/cli/main.ts', options: { ...node, charset: 'ascii' } },
-  // The library. With this build of `yaml` it needs no module of Node.
-  { file: 'index.js', entry: 'core/src/index.ts', options: { ...node, alias: both.alias } },
+  // The library needs no module of Node.
+  { file: 'index.js', entry: 'core/src/index.ts', options: node },
 ];
 // These tests run much of the core, which `tsx` slows down.
 const testFolders = { browser: 'server/test', kubernetes: 'server/test' };

@@ -1,4 +1,4 @@
-/** Our reader of YAML (blocks, lean reader, recovery) against the package `yaml`, which reads the whole text at once. */
+/** Our reader of YAML (blocks, pieces, recovery) against the package `yaml`, which reads the whole text at once. */
 
 import { parseFile } from '#core/base/text/parse';
 import type { SyntaxProblem, YamlDocument, YamlNode } from '#core/base/text/tree/node';

@@ -4,7 +4,7 @@ import { convertDocument } from '#core/base/text/yaml/convert';
 import { printTree } from './print';
 
 /**
- * The judge over blocks and lean reader: the whole text through the `yaml` package at once, and its tree with
+ * The judge over blocks and pieces: the whole text through the `yaml` package at once, and its tree with
  * all places. Nothing where `yaml` sees an error.
  */
 export function judge(text: string): string | undefined {

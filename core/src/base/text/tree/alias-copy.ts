@@ -29,21 +29,33 @@ export function aliasTo(alias: Omit<AliasNode, 'target'>, anchoredNode: YamlNode
   return node;
 }
 
-function copyInto(block: Block, node: YamlNode): YamlNode {
+/**
+ * Returns a copy of a node for another block, in which its text stands `shift` characters later. The targets of
+ * aliases are not shifted.
+ */
+export function copyInto(block: Block, node: YamlNode, shift = 0): YamlNode {
+  const from = node.from + shift;
+  const to = node.to + shift;
   switch (node.kind) {
     case 'scalar':
-      return { ...node, block };
+      return { ...node, block, from, to };
     case 'sequence':
-      return { ...node, block, items: node.items.map((item) => copyInto(block, item)) };
+      return { ...node, block, from, to, items: node.items.map((item) => copyInto(block, item, shift)) };
     case 'map':
-      return { ...node, block, pairs: node.pairs.map((pair) => copyPair(block, pair)) };
+      return { ...node, block, from, to, pairs: node.pairs.map((pair) => copyPair(block, pair, shift)) };
     case 'alias':
-      return aliasTo({ ...node, block }, node.target);
+      return aliasTo({ ...node, block, from, to }, node.target);
   }
 }
 
-function copyPair(block: Block, pair: Pair): Pair {
-  return { ...pair, block, key: { ...pair.key, block }, value: pair.value && copyInto(block, pair.value) };
+function copyPair(block: Block, { from, to, key, value }: Pair, shift: number): Pair {
+  return {
+    block,
+    from: from + shift,
+    to: to + shift,
+    key: { ...key, block, from: key.from + shift, to: key.to + shift },
+    value: value && copyInto(block, value, shift),
+  };
 }
 
 /** Returns the aliases through which a block was reached, the outermost first. */

@@ -9,8 +9,8 @@ export const limits = {
   /** The most blocks in one document. A document with more is parsed as one block, which takes less memory. */
   blocks: 20_000,
   /**
-   * The longest block for the full YAML parser, which needs about 1 ms and 0.2 MB per KB of text. The limit does
-   * not apply to ordinary YAML, which a faster parser reads.
+   * The longest text for one run of the YAML parser, which needs about 1 ms and 0.2 MB per KB. Ordinary YAML may be
+   * longer, because it is parsed in pieces.
    */
   yamlLength: 1024 * 1024,
   /**

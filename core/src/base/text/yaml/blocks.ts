@@ -10,8 +10,9 @@ import { limits } from '../tree/limits';
 import type { Block, MapNode, Pair, ScalarNode, YamlNode } from '../tree/node';
 import type { BlockContent } from './convert';
 import { cutDocument, type YamlSlice } from './cut';
-import { readLean } from './lean';
-import { indentationProblem, readBlock } from './read-block';
+import { detached } from './lexical';
+import { readInPieces } from './pieces';
+import { indentationProblem } from './read-block';
 
 /** A block of a file with its parsed content. An edit elsewhere in the file only changes the block's start. */
 export interface ReadBlock {
@@ -46,16 +47,6 @@ export class BlockCache {
     }
     return undefined;
   }
-
-  /**
-   * Returns the text of a range for a new block. In V8, a slice keeps the whole string in memory, so cached blocks
-   * would keep many old versions of the file alive. Adding a space and slicing it off forces a copy. The first parse
-   * skips the copy.
-   */
-  detach(text: string, from: number, to: number): string {
-    const slice = text.slice(from, to);
-    return this.blocks.length === 0 ? slice : ` ${slice}`.slice(1);
-  }
 }
 
 /** How many cached blocks are searched for the next unchanged block. */
@@ -77,7 +68,7 @@ export function readDocument(
     return (
       cachedBlock ??
       withStraySpace(
-        readPart(kind, { path, text: cache.detach(text, start, end), start }, cache.repairsErrors),
+        readPart(kind, { path, text: detached(text.slice(start, end)), start }, cache.repairsErrors),
       )
     );
   };
@@ -99,12 +90,8 @@ export function readDocument(
   return areIndependent ? blocks : [read('document', from, to)];
 }
 
-/** Parses one block. The fast parser `readLean` handles ordinary YAML, and `readBlock` handles everything else. */
 function readPart(kind: ReadBlock['kind'], block: Block, repairsErrors: boolean): ReadBlock {
-  const fastRoot = readLean(block);
-  if (fastRoot !== undefined)
-    return { kind, block, content: { root: fastRoot, problems: [], hasAnchorsOrAliases: false } };
-  const content = readBlock(block, repairsErrors);
+  const content = readInPieces(block, repairsErrors);
   const isUnparsedSection = kind === 'section' && content.root === undefined;
   return { kind, block, content: isUnparsedSection ? { ...content, root: keyOnlyMap(block) } : content };
 }

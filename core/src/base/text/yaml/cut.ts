@@ -34,8 +34,7 @@ const mapItemStart = / *- +[\w.-]+:\s/y;
  * undefined if the document does not begin with a section.
  */
 export function cutDocument(text: string, from: number, to: number): readonly YamlSlice[] | undefined {
-  let first = from;
-  while (first < to && isEmptyLine(text, first)) first = lineEnd(text, first) + 1;
+  const first = contentLine(text, from, to);
   if (first >= to || !matches(sectionStart, text, first)) return undefined;
   const sectionOffsets = [first];
   for (const { index } of text.slice(first, to).matchAll(beforeWord)) {
@@ -93,6 +92,57 @@ function itemStarts(
     lineOffset = end + 1;
   }
   return { starts, end: to };
+}
+
+/** The offsets at which the parts of a range start. */
+export interface EntryCuts {
+  /**
+   * The `entries` of a map or a list are cut apart. A map with one key is cut before its `value` on the lines below. A
+   * list with one `item` is cut before the further keys of that item.
+   */
+  readonly kind: 'entries' | 'value' | 'item';
+  readonly starts: readonly number[];
+}
+
+const keyStart = /[\w"']/y;
+const itemStart = /-\s/y;
+
+/** Cuts an indented map or list by one level. Only the parser can tell whether each part is valid by itself. */
+export function cutEntries(text: string, from: number, to: number): EntryCuts | undefined {
+  const first = contentLine(text, from, to);
+  const second = contentLine(text, lineEnd(text, first) + 1, to);
+  if (second >= to) return undefined;
+  const column = indentOf(text, first, to);
+  const isList = matches(itemStart, text, first + column);
+  if (!isList && !matches(keyStart, text, first + column)) return undefined;
+  const entries = linesStarting(isList ? itemStart : keyStart, column, text, second, to);
+  if (entries.length > 0) return { kind: 'entries', starts: [from, ...entries] };
+  if (matches(mapItemStart, text, first)) {
+    const keyColumn = column + 1 + indentOf(text, first + column + 1, to);
+    const keys = linesStarting(keyStart, keyColumn, text, second, to);
+    return keys.length > 0 ? { kind: 'item', starts: [from, ...keys] } : undefined;
+  }
+  const valueColumn = indentOf(text, second, to);
+  const isValueBelow =
+    matches(sectionStartWithoutValue, text, first + column) &&
+    valueColumn >= column &&
+    (matches(keyStart, text, second + valueColumn) || matches(itemStart, text, second + valueColumn));
+  return isValueBelow ? { kind: 'value', starts: [from, second] } : undefined;
+}
+
+/** Returns the starts of the lines in a range that are indented to `column` and match `pattern` there. */
+function linesStarting(pattern: RegExp, column: number, text: string, from: number, to: number): number[] {
+  const starts: number[] = [];
+  for (let line = from; line < to; line = lineEnd(text, line) + 1)
+    if (indentOf(text, line, to) === column && matches(pattern, text, line + column)) starts.push(line);
+  return starts;
+}
+
+/** Returns the start of the first line that is neither blank nor a comment. It is at least `to` if there is none. */
+function contentLine(text: string, from: number, to: number): number {
+  let line = from;
+  while (line < to && isEmptyLine(text, line)) line = lineEnd(text, line) + 1;
+  return line;
 }
 
 function matches(pattern: RegExp, text: string, at: number): boolean {

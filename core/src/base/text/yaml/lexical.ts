@@ -131,3 +131,11 @@ export function isEmptyLine(text: string, from: number): boolean {
   // The codes are `#`, `\n` and `\r`. NaN means the end of the text.
   return code === 35 || code === 10 || code === 13 || Number.isNaN(code);
 }
+
+/**
+ * Returns a copy of a slice. In V8, a slice keeps the whole string in memory, so cached blocks would keep many old
+ * versions of a file alive. Adding a space and slicing it off forces a copy.
+ */
+export function detached(slice: string): string {
+  return ` ${slice}`.slice(1);
+}

@@ -1,5 +1,5 @@
 /**
- * Parses a block with the full YAML parser (the `yaml` package), and reports its syntax problems.
+ * Parses a block with the `yaml` package, and reports its syntax problems.
  * - A *repair* is an edit to a copy of the text. It gets the parser past an error or a template such as `{{ x }}`.
  * - An *attempt* is one run of the parser with some repairs. Its `faults` are the remaining errors.
  */
