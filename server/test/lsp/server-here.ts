@@ -31,7 +31,7 @@ export interface TestClock {
  */
 const withoutGivingUp = (delayMs: number) => (delayMs < 1000 ? delayMs : undefined);
 
-/** Starts a server. After `end`, none of its timers, jobs and watchers runs any more. */
+/** Starts a server. After `end`, none of its timers and watchers runs any more, and its jobs are cancelled. */
 export function serverHere({ today = () => testDay, delayOf = withoutGivingUp }: TestClock): RunningServer {
   const [input, output] = [new PassThrough(), new PassThrough()];
   const connection = createConnection(new StreamMessageReader(input), new StreamMessageWriter(output), {
@@ -56,12 +56,19 @@ export function serverHere({ today = () => testDay, delayOf = withoutGivingUp }:
       return stop;
     },
     startThread: (onMessage) => {
-      const program = new WorkerProgram({ defer: soon, nowMs: services.nowMs }, (message) =>
+      const program = new WorkerProgram({ defer: setImmediate, nowMs: services.nowMs }, (message) =>
         insideWorker.run(false, soon, onMessage.bind(undefined, structuredClone(message))),
       );
+      const ids = new Set<number>();
+      // All these servers share the worker's caches. A job that only stood still would block the next one with its key.
+      void exit.then(() => {
+        for (const id of ids) program.handleMessage({ id, isGivenUp: true });
+      });
       return {
-        post: (message) =>
-          insideWorker.run(true, soon, () => program.handleMessage(structuredClone(message))),
+        post: (message) => {
+          ids.add(message.id);
+          insideWorker.run(true, soon, () => program.handleMessage(structuredClone(message)));
+        },
         end: () => {},
       };
     },
