@@ -1,8 +1,9 @@
 import { strict as assert } from 'node:assert';
-import { change, simulate, size, survive, why } from '#core/index';
+import { change, simulate, survive, why } from '#core/index';
 import { statusMarks } from '#core/model/results/outcome';
 import { surviveSummary } from '#core/present/summaries/survive';
 import { zoned } from '../../cluster-of';
+import { size } from '../../lazy-size/library';
 
 /** Three zones of three stores. A store's replicas must stay in its zone, so a repair needs a fill of 79 % × 2/3. */
 function filesOf(plan: string, isolation = 'zone') {

@@ -1,9 +1,10 @@
 /** A link of a stated bandwidth counts in every answer about a loss. Its traffic is stated too, so the marks follow by arithmetic. */
 
 import { strict as assert } from 'node:assert';
-import { maintenance, network, simulate, size, survive } from '#core/index';
+import { maintenance, network, simulate, survive } from '#core/index';
 import type { AnswerOutcome } from '#core/model/results/outcome';
 import { zoned } from '../../cluster-of';
+import { size } from '../../lazy-size/library';
 
 const topology = { path: 'topology.yaml', text: zoned(3, 2) };
 

@@ -5,13 +5,14 @@
 
 import { strict as assert } from 'node:assert';
 import { readdirSync, readFileSync } from 'node:fs';
-import { size, survive } from '#core/index';
+import { survive } from '#core/index';
 import { isMachineLevel, isZoneLevel } from '#core/input/cluster/level-names';
 import type { InputFile } from '#core/workspace/files';
 import { zoned } from '../../cluster-of';
 import { describedIn, today } from '../../commands/what-if/tried';
 import { zoneKey } from '../../examples/kubectl-forms';
 import { componentsFile, type Group, groupsFile, hostname } from '../../examples/pod-manifests';
+import { size } from '../../lazy-size/library';
 
 /** Returns what `pd-ctl store` would show of the cluster in these files. Pods take turns in the zones, each on its own Node. */
 function savedStores(files: readonly InputFile[]): InputFile {

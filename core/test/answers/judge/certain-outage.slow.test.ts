@@ -1,9 +1,10 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { type Outcome, simulate, size, survive, why } from '#core/index';
+import { type Outcome, simulate, survive, why } from '#core/index';
 import type { AnswerOutcome } from '#core/model/results/outcome';
 import type { InputFile } from '#core/workspace/files';
 import { runs } from '../../../../tools/mocha/runs';
+import { size } from '../../lazy-size/library';
 
 /** Each word is a zone, and each letter a store on the machine of that name. The zones are z1, z2 and so on. */
 type Layout = string;

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { render } from '#core/base/messages/message';
 import { describeWritten } from '#core/generate/new/cluster-files';
-import { size } from '#core/index';
 import { lackOfNodes } from '#core/workspace/kubectl/grown-pools';
+import { size } from '../../lazy-size/library';
 import { designed } from '../design/wishes';
 
 const manifest = (stores = 3, cores = 8, pdConfig = '') => ({

@@ -1,7 +1,8 @@
 import { strict as assert } from 'node:assert';
 import { sum } from '#core/base/collections/sum';
 import { gib } from '#core/base/units/factors';
-import { check, size } from '#core/index';
+import { check } from '#core/index';
+import { size } from '../../lazy-size/library';
 
 type Role = 'tidb' | 'tikv' | 'tiflash';
 

@@ -46,20 +46,23 @@ describe('the recommended option of size', () => {
 
   for (const name of cases)
     it(`is the same at every entrance in ${name}`, async () => {
+      const results: object[] = [];
       const run = async (command: string, ...flags: readonly string[]) =>
         (
           await runInProcess({
             args: [command, '.', '--today', today, ...flags],
             cwd: join(folder, name),
             env: {},
+            onResult: (one) => void results.push(one),
           })
         ).out;
-      const result: SizeResult = JSON.parse(await run('size', '--format', 'json', '--brief'));
+      // The screen and the JSON are printed from one result.
+      const screen = await run('size', '--all');
+      const result = results[0] as SizeResult;
       const option = chosenRemedy(result);
       if (option === undefined) return assert.ok(result.remedies.every(({ givesUpSafety }) => givesUpSafety));
       const { headline, decidedBy, guess } = result.outcome;
 
-      const screen = await run('size', '--all');
       // An alternative begins with other words, so only the recommendation begins with its title.
       const actions = actionsIn(screen);
       const listed = actions.find((action) => action.startsWith(option.title.slice(0, 40)));

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
-import { check, type Outcome, size, survive } from '#core/index';
+import { check, type Outcome, survive } from '#core/index';
 import type { InputFile } from '#core/workspace/files';
+import { size } from '../../../lazy-size/library';
 
 const hosts = (count: number, subnet: number) =>
   Array.from({ length: count }, (_, at) => ({ host: `10.0.${subnet}.${at + 1}` }));

@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
-import { simulate, size } from '#core/index';
+import { simulate } from '#core/index';
+import { size } from '../../../lazy-size/library';
 import { assertNear } from '../../../simulator/writes/cluster';
 
 const hourMs = 3_600_000;
