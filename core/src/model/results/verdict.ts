@@ -134,7 +134,7 @@ function assumedFields(all: readonly Pick<Unrendered<Remark>, 'topic' | 'text' |
     .filter(({ topic }, index) => all.findIndex((one) => one.topic === topic) === index)
     .map(
       ({ topic, text, fact }) =>
-        ({ id: assumesId, topic, part: 'assumed', rank: 'main', text, fact }) as const,
+        ({ id: assumesId, topic, part: 'assumed', rank: 'main', text, ...(fact && { fact }) }) as const,
     );
   return remarks.length > 0 && { statements: remarks };
 }

@@ -3,6 +3,7 @@ import { survivalOutcome } from '#core/answers/survive/survive';
 import { toEnd } from '#core/base/steps';
 import { survive } from '#core/commands/survive';
 import { describeCluster } from '#core/model/description/describe';
+import { withoutReason } from '#core/model/results/verdict';
 import { openWorkspace } from '#core/workspace/workspace';
 import { placed, resultOf, threeZones } from './three-zones';
 
@@ -29,7 +30,8 @@ describe('the outcome alone, without the table of failures', () => {
       assert.equal(outcome?.conditions.find(({ what }) => what === 'repair')?.status, status);
       // Only the whole answer has the remarks that give the reason.
       const whole = resultOf(survive(files, { language: 'en' })).outcome;
-      assert.deepEqual(Object.entries(outcome).sort(), Object.entries(whole).sort());
+      assert.deepEqual(withoutReason(outcome).statements ?? [], withoutReason(whole).statements ?? []);
+      assert.deepEqual({ ...outcome, statements: [] }, { ...whole, statements: [] });
     });
   }
 });
