@@ -29,6 +29,8 @@ export function bundle(files, outfile, { plugins = [], sourcemap = true } = {}) 
     target: 'node20',
     mainFields: ['module', 'main'],
     tsconfig: 'tsconfig.base.json',
+    // The product has this build too, which is faster than the one for Node.
+    alias: { yaml: './node_modules/yaml/browser/index.js' },
     external: ['esbuild', '@swc/core', 'playwright-core', 'typescript'],
     sourcemap,
     sourcesContent: false,

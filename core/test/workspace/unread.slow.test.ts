@@ -35,7 +35,7 @@ const rows: readonly (readonly [string, InputFile, 'answers' | 'warns' | 'refuse
     /an error on line 1/,
   ],
   ['SQL under the name of the plan', plan('SELECT 1;\n'), 'warns', /plan\.yaml is not used/],
-  ['bytes under the name of the plan', plan('\0\u0001\0\n'), 'warns', /plan\.yaml is not used/],
+  ['bytes under the name of the plan', plan('\0\u0001\0\n'), 'warns', /plan\.yaml.*U\+0000, so it is binary/],
   ['an empty plan', plan(' \n'), 'answers', /plan\.yaml is empty/],
   [
     'the plan of another cluster',
