@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { limits } from '#core/base/text/tree/limits';
 import { survive } from '#core/index';
+import { lackedFactId, remarksOf } from '#core/model/results/statements/remark';
 import { brokenDisplay, display, stores } from '../pasted';
 import { Desk, topologyText } from './command';
 
@@ -37,7 +38,12 @@ describe('commands on pasted output', () => {
       const direct = json(`${command} display.txt store.json`);
       const after = json(`${command} shop/topology.yaml`);
       assert.deepEqual([direct.path, direct.cluster], ['display.txt', 'shop']);
-      assert.deepEqual([direct.outcome, direct.levels], [after.outcome, after.levels]);
+      // Only pasted output gets statements on what it lacks.
+      const [pasted, imported] = [direct, after].map(({ outcome }) => ({
+        ...outcome,
+        statements: remarksOf(outcome).filter(({ id }) => id !== lackedFactId),
+      }));
+      assert.deepEqual([pasted, direct.levels], [imported, after.levels]);
       assert.doesNotMatch(JSON.stringify(direct), /shop\.yaml|"state\//);
     });
   }
