@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
+import { isText, syntaxRefusal } from '../../base/findings/broken-text';
 import { type Message, message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
 import type { Cluster } from '../../input/cluster/cluster';
@@ -142,7 +143,10 @@ function entriesOf({ file, kind }: Stray, cluster: Cluster, workspace: Workspace
         ];
   const isPage = /^\s*<[!?a-z]/i.test(parsed.text);
   const cause = isPage ? messages.page : /\S/.test(parsed.text) ? messages.broken : messages.empty;
-  const reason = unreadable ? message(messages.locked, { why: unreadable }) : message(cause, { path });
+  const notText = isText(parsed) ? undefined : syntaxRefusal([file]);
+  const reason = unreadable
+    ? message(messages.locked, { why: unreadable })
+    : (notText ?? message(cause, { path }));
   return [{ ...leftOut(path, reason, message(messages.restore, { path })), use: 'not-understood' }];
 }
 

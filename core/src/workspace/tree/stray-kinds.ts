@@ -11,7 +11,7 @@ import { harmlessKinds } from './harmless-names';
 /**
  * - `plan`: it reads like a plan file. Its name decides whose it is.
  * - `.json`, `.sql` and `.yaml`: it has rules, policies, a manifest or a topology, and would be read with that ending.
- * - `damaged`: it is empty, broken, an error page or locked, and its name does not rule out that it is the cluster's.
+ * - `damaged`: it is empty, broken, binary, an error page or locked, and its name does not rule out that it is the cluster's.
  * - `objects`: it has a Kubernetes object of an unknown kind, which may select the cluster's Pods.
  */
 export type StrayKind = 'plan' | '.json' | '.sql' | '.yaml' | 'damaged' | 'objects';
@@ -34,7 +34,8 @@ export function strayKindOf({
   if (unreadable) return isRead ? 'damaged' : undefined;
   // A shell creates the file of `regionwise … > answer.json` before the command runs, so most empty files are harmless.
   if (!/\S/.test(text)) return isRead && hasTellingName(name) ? 'damaged' : undefined;
-  if (isRead && /^\s*<(?:!doctype|html|\?xml)/i.test(text.slice(0, 200))) return 'damaged';
+  // UTF-16 without a byte order mark shows as U+0000, and hides what the file holds.
+  if (isRead && /^\s*<(?:!doctype|html|\?xml)|\0/i.test(text.slice(0, 200))) return 'damaged';
   if (/\.json$/i.test(name)) return mayBeOurs(name, text) && !isJson(text) ? 'damaged' : undefined;
   if (readsLikePlan(name, text)) return 'plan';
   if (!isRead) return misnamedContents.find(([, pattern]) => pattern.test(text))?.[0];

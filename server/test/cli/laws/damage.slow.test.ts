@@ -71,6 +71,17 @@ describe('a damaged file that decides the answer improves no mark and no exit co
   }
 });
 
+describe('a file that decides the answer, in UTF-16 without a byte order mark', () => {
+  for (const [path, text, beside] of decidingFiles)
+    it(`keeps the gate from passing, and is named: ${path}`, () =>
+      withDesk({ 'topology.yaml': topology, ...beside, [path]: text.replace(/./gs, '$&\0') }, (desk) => {
+        for (const operand of ['.', 'topology.yaml']) {
+          const { code, out, err } = ask(desk, 'survive PATH --require zone', operand);
+          assert.deepEqual([code === 0, (err + out).includes(basename(path))], [false, true], err + out);
+        }
+      }));
+});
+
 describe('an SQL file above the limit of 8 MiB', () => {
   const text = 'INSERT INTO t VALUES (1);\n'.repeat(330_000);
   for (const [name, mark] of [
