@@ -7,7 +7,7 @@ export type Bytes = string;
 
 export const byte = String.fromCharCode;
 
-export const isAscii = (text: string) => !/[\x80-\uffff]/.test(text);
+const isAscii = (text: string) => !/[\x80-\uffff]/.test(text);
 
 export function utf8Of(text: string): Bytes {
   return isAscii(text) ? text : strFromU8(strToU8(text), true);
