@@ -4,13 +4,14 @@
  * one that leaves the fewest findings becomes the only finding, and its fix.
  */
 
-import { cached } from '../../base/collections/maps';
+import { cached, groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { countBefore } from '../../base/collections/sorted';
 import type { Edit, Finding } from '../../base/findings/finding';
 import { isNearMatch } from '../../base/findings/nearest';
 import { composed, render } from '../../base/messages/message';
 import { haveOverlap, splicesOf } from '../../base/text/edit/splice';
+import { limits } from '../../base/text/tree/limits';
 import { absolute, sourceOf } from '../../base/text/tree/place';
 import { catalogue } from '../../rules/catalogue';
 import { runRulesOn } from '../../rules/run';
@@ -22,8 +23,12 @@ import { type Seen, type Trial, type Trials, trialsOn } from './trials';
 
 const symptomRules = catalogue.filter(({ code }) => symptomCodes.has(code));
 
-/** The most corrections that are tried in one file. Each costs about as much as a keystroke. */
+/** The most corrections that are tried in one file, and the most characters that those trials may check in all. */
 const maxTrials = 120;
+const maxTriedLength = 1024 * 1024;
+
+/** A file with more symptoms repeats its mistake, and each trial would find all of them again. */
+const maxSymptoms = 100;
 
 const slipsByDay = remembered((_: Workspace) => new Map<string | undefined, readonly Finding[]>());
 
@@ -37,12 +42,14 @@ export function slipFindings(workspace: Workspace, today: string | undefined): r
         runRulesOn(cluster, { clusters, plan: plans.get(cluster) }, symptomRules),
       ),
     ];
-    const paths = new Set(found.filter(isSymptom).map(({ at }) => at.block.path));
-    const mayHaveSlip = ({ path, parsed: { problems }, read }: AnalysedFile) =>
+    const symptoms = groupBy(found.filter(isSymptom), ({ at }) => at.block.path);
+    const mayHaveSlip = ({ path, parsed: { problems, text }, read }: AnalysedFile) =>
       /\.ya?ml$|^[^.]*$/i.test(path) &&
       read.kind !== 'none' &&
       problems.every(({ code }) => symptomCodes.has(code)) &&
-      (problems.length > 0 || paths.has(path));
+      (problems.length > 0 || symptoms.has(path)) &&
+      (symptoms.get(path)?.length ?? 0) <= maxSymptoms &&
+      text.length <= limits.repairedFileLength;
     return files.filter(mayHaveSlip).flatMap((file) => slipsIn(file, workspace, today));
   });
 }
@@ -70,7 +77,8 @@ function slipsIn(file: AnalysedFile, workspace: Workspace, today: string | undef
   const lines = contentLines(parsed.text);
   const { original, tryEdits } = trialsOn(file, workspace, today);
   const slips: Finding[] = [];
-  let [state, made, trialsLeft]: [Trial, readonly Edit[], number] = [original, [], maxTrials];
+  let [state, made]: [Trial, readonly Edit[]] = [original, []];
+  let trialsLeft = Math.min(maxTrials, Math.floor(maxTriedLength / parsed.text.length));
   const tryMore = (edits: readonly Edit[]) =>
     haveOverlap(splicesOf([...made, ...edits])) ? undefined : tryEdits([...made, ...edits]);
   for (const { finding, key } of symptomsOf(original)) {
@@ -86,7 +94,7 @@ function slipsIn(file: AnalysedFile, workspace: Workspace, today: string | undef
       ...ownFixOf(finding, state),
       ...corrections.filter((one) => !fillsKeyAbove(one)),
     ].slice(0, trialsLeft);
-    trialsLeft -= candidates.length;
+    trialsLeft -= Math.max(1, candidates.length);
     const best = bestOf(candidates, key, state, tryMore);
     if (best === undefined) continue;
     const explained = missingIn(best.after, original).flatMap((one) =>

@@ -164,6 +164,24 @@ describe('a slip', () => {
     );
   });
 
+  for (const [count, code] of [
+    [3, 'config/unknown-key'],
+    [101, 'labels/missing-level'],
+  ] as const)
+    it(`that ${count} stores repeat is searched for only up to 100, so the first finding is ${code}`, () => {
+      const stores = Array.from(
+        { length: count },
+        (_, index) =>
+          `  - host: 10.1.4.${index + 1}\n    config:\n      server.label: { zone: z1, host: s${index} }\n`,
+      );
+      const text = zones.replace('monitoring_servers:', `${stores.join('')}monitoring_servers:`);
+      const codes = findingsOf({ 'topology.yaml': text }).map((finding) => finding.code);
+      assert.equal(
+        codes.find((one) => /unknown-key|missing-level/.test(one)),
+        code,
+      );
+    });
+
   it('hides no error behind a silenced finding', () => {
     const text = zones.replace(labels, 'server.label: { zone: z2, host: h4 }');
     const codes = findingsOf({ 'topology.yaml': `# regionwise-disable-file config/unknown-key\n${text}` });
