@@ -1,4 +1,3 @@
-import { cached } from '../../base/collections/maps';
 import { oldestKnown } from '../../base/facts/versions';
 import { isNearMatch, nearest } from '../../base/findings/nearest';
 import { message, tr } from '../../base/messages/message';
@@ -16,6 +15,7 @@ import {
   configKeys,
 } from '../../input/schemas/config/catalogue';
 import { isCatalogueComplete, refusesUnknown } from '../../input/schemas/config/reactions';
+import { keysOf, sectionsOf } from '../../input/schemas/config/sections';
 import type { ServerSection } from '../../input/schemas/tiup/field';
 import { serverSections } from '../../input/schemas/tiup/topology';
 import { choiceFix } from '../messages';
@@ -60,23 +60,6 @@ function isKnown(component: ConfigComponent, { key, value, parentPath: parentKey
   if (parentKey !== '' && configKey(component, parentKey) !== undefined) return true;
   const isSection = value === undefined || value.kind === 'map' || value.kind === 'sequence';
   return isSection && sectionsOf(component).has(key);
-}
-
-const sectionsCache = new Map<ConfigComponent, ReadonlySet<string>>();
-
-function sectionsOf(component: ConfigComponent): ReadonlySet<string> {
-  return cached(sectionsCache, component, () => new Set(keysOf(component).flatMap(sectionsAbove)));
-}
-
-/** Returns `a` and `a.b` for `a.b.c`. */
-function sectionsAbove(key: string): string[] {
-  return [...key.matchAll(/\./g)].map(({ index }) => key.slice(0, index));
-}
-
-/** Returns all keys of a component. TiFlash's learner is a TiKV, so it also has TiKV's keys. */
-function keysOf(component: ConfigComponent): string[] {
-  const componentKeys = [...configKeys(component).keys()];
-  return component === 'tiflash-learner' ? [...componentKeys, ...configKeys('tikv').keys()] : componentKeys;
 }
 
 /** Returns the violation with a fix that moves its key, if that is a field of TiUP which stands in the instance's `config`. */

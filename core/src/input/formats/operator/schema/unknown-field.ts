@@ -9,6 +9,7 @@ import { setTomlValue } from '../../../../base/text/edit/toml-edit';
 import type { Edit, MapNode, Pair } from '../../../../base/text/tree/node';
 import { asMap, asScalar, find, itemsAt } from '../../../../base/text/tree/walk';
 import { configComponents, configKeys } from '../../../schemas/config/catalogue';
+import { sectionsOf } from '../../../schemas/config/sections';
 import { resourceNames } from '../../../schemas/operator/known-values';
 import { type OpenApiSchema, schemaRow } from '../../../schemas/operator/schema';
 import { effectiveJson, fieldSchema } from '../json';
@@ -165,8 +166,7 @@ function homeInSettings({ kind, path, schema }: SchemaContext, map: MapNode, pai
   const name = kind === 'TidbCluster' ? path.replace('spec.', '') : kind.replace(/Group$/, '').toLowerCase();
   const component = configComponents.find((one) => one === name && one !== 'tiflash');
   if (component === undefined || schema.fields?.config === undefined) return undefined;
-  if (![...configKeys(component).keys()].some((one) => one === key || one.startsWith(`${key}.`)))
-    return undefined;
+  if (!configKeys(component).has(key) && !sectionsOf(component).has(key)) return undefined;
   const toml = asScalar(find(map, 'config')?.value);
   const value = effectiveJson(pair.value, undefined) ?? null;
   // Only a TidbCluster takes its settings as a map.

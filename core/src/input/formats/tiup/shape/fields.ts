@@ -13,7 +13,8 @@ import { movePair } from '../../../../base/text/edit/move-pair';
 import { removeBranch } from '../../../../base/text/edit/remove-branch';
 import type { MapNode, Pair } from '../../../../base/text/tree/node';
 import { entries, find, resolve } from '../../../../base/text/tree/walk';
-import { configComponents, configKeys } from '../../../schemas/config/catalogue';
+import { configComponents } from '../../../schemas/config/catalogue';
+import { sectionsOf } from '../../../schemas/config/sections';
 import type { TopologyField } from '../../../schemas/tiup/field';
 import { newerFields, objectFields, removedFields, synonyms } from '../../../schemas/tiup/topology';
 import { isNull } from '../decode';
@@ -109,7 +110,7 @@ function unknownFieldFinding(
 function isSettingsTable({ key, value }: Pair, section: string): boolean {
   const component = configComponents.find((name) => section === `${name}_servers`);
   if (component === undefined || resolve(value)?.kind !== 'map') return false;
-  return [...configKeys(component).keys()].some((name) => name.startsWith(`${key.text}.`));
+  return sectionsOf(component).has(key.text);
 }
 
 /**
