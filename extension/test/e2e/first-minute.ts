@@ -33,7 +33,7 @@ export async function firstMinute(workbench: Workbench, editor: Editor, tally: T
     await workbench.screenshot('first-sample');
     await workbench.quickFix(/location-labels/);
     await workbench.lenses(/^✓\sSurvives/);
-    await workbench.lenses(/Disks\s\d+\s%\sfull/);
+    await workbench.lenses(/Disks\s\d+\s%(?:\sfull)?,\slimit/);
   });
 
   await tally.step(

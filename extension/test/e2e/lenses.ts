@@ -29,7 +29,7 @@ export async function lenses(workbench: Workbench, editor: Editor, tally: Tally)
   });
 
   await tally.step('TiKV’s lens has its own count, and its memory opens that topic', async () => {
-    await workbench.lenses(/▲\sNeeds\s\d+\sTiKV.*Disks\s\d+\s%\sfull.*cache[sd]/);
+    await workbench.lenses(/▲\sNeeds\s\d+\sTiKV.*Disks\s\d+\s%.*limit\s\d+\s%.*cache[sd]/);
     await workbench.clickUntil(
       page.locator('.codelens-decoration a', { hasText: /cache[sd]/ }),
       workbench.webview().getByRole('tab', { name: 'Capacity', selected: true }),

@@ -58,6 +58,7 @@ import { memorySizeTitles } from './memory-size';
 const titles = {
   disks: tr('Disks {share} full'),
   fullest: tr('Disks up to {share} full'),
+  shortDisks: tr('Disks {share}'),
   withLimit: tr('{fill}, limit {limit}'),
   diskNeeded: tr('Needs {bytes} per disk'),
   memory: tr('Memory {share} used'),
@@ -167,11 +168,16 @@ export function diskFigures(context: LensContext, nodes: readonly Instance[]): L
     nodes[0]?.role === 'tikv' && !context.isQuick && !hasSlowHoldings(described.source.cluster);
   const limit = hasLimit ? shownLimitOf(described) : null;
   const withLimit =
-    limit && format(titles.withLimit, { fill: fills[0] ?? '', limit: printMostShare(limit.fill) });
+    limit &&
+    [...fills, format(titles.shortDisks, { share })].map((fill) =>
+      format(titles.withLimit, { fill, limit: printMostShare(limit.fill) }),
+    );
   return [
     {
       ...figure,
-      titles: [...(withLimit ? [withLimit] : []), ...fills],
+      ...(withLimit
+        ? { titles: [...withLimit, ...fills.slice(-1)], hasLastResort: true }
+        : { titles: fills }),
       heading: format(headings.disk, { share: printBudgetUse(today, totalBytes) }),
       note: format(notes.disk, { bytes }),
       reasons: () => (nodes[0]?.role === 'tikv' ? roomSections(context) : []),

@@ -27,6 +27,8 @@ export interface LensFigure {
   readonly status?: OutcomeStatus | undefined;
   /** Alternative titles, from the longest to the shortest. */
   readonly titles: readonly string[];
+  /** True if the last title loses a fact, so that it is only for a line that the others would overflow. */
+  readonly hasLastResort?: boolean;
   /** What a hover says in place of the first title, because it has room for more. */
   readonly heading?: string | undefined;
   /** The topic of the report that a click opens first. */

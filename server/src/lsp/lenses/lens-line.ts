@@ -20,6 +20,8 @@ export type LensText =
   | {
       /** Alternative titles, from longest to shortest. If the last title is empty, the lens may be dropped. */
       readonly titles: readonly string[];
+      /** True if the last title is only for a line that the other titles would overflow. */
+      readonly hasLastResort?: boolean | undefined;
       readonly command: Omit<Command, 'title'>;
       readonly note?: LensNote;
     }
@@ -33,7 +35,7 @@ export type LensDraft = LensText & { readonly range: Range };
 
 /**
  * Chooses a title for each lens. The lenses of a line start with their shortest titles, and take turns to get a
- * longer one while there is room. No title is truncated.
+ * longer one while there is room. A lens leaves its last resort before any other grows. No title is truncated.
  */
 export function fitLenses(drafts: readonly LensDraft[]): CodeLens[] {
   return [...groupBy(drafts, ({ range }) => range.start.line).values()].flatMap(fitLine);
@@ -57,19 +59,20 @@ function fitLine(drafts: readonly LensDraft[]): CodeLens[] {
     (remaining, draft) => remaining - minColumns(draft),
     maxLensLineColumns + separatorColumns,
   );
+  const lengthen = (draft: (typeof titledDrafts)[number], indexFromEnd: number) => {
+    const longer = draft.titles.at(-indexFromEnd);
+    const extraColumns = columnsOf(longer) - columnsOf(chosenTitles.get(draft));
+    if (longer === undefined || extraColumns > freeColumns) return;
+    chosenTitles.set(draft, longer);
+    freeColumns -= extraColumns;
+  };
+  for (const draft of titledDrafts) if (draft.hasLastResort) lengthen(draft, 2);
   for (
     let indexFromEnd = 2;
     titledDrafts.some((draft) => draft.titles.length >= indexFromEnd);
     indexFromEnd++
-  ) {
-    for (const draft of titledDrafts) {
-      const longer = draft.titles.at(-indexFromEnd);
-      const extraColumns = columnsOf(longer) - columnsOf(chosenTitles.get(draft));
-      if (longer === undefined || extraColumns > freeColumns) continue;
-      chosenTitles.set(draft, longer);
-      freeColumns -= extraColumns;
-    }
-  }
+  )
+    for (const draft of titledDrafts) lengthen(draft, indexFromEnd + (draft.hasLastResort ? 1 : 0));
   const extraPerUnresolvedLens = Math.floor(freeColumns / (drafts.length - titledDrafts.length));
   return drafts.flatMap((draft): CodeLens[] => {
     const { range } = draft;

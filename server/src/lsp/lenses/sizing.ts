@@ -66,8 +66,9 @@ export function sizingLensRows(_: Session, { uri }: OpenDocument, reading: Docum
       statusMarks[unreadFiles(cluster, analysis).length + deciding.length === 0 ? 'ok' : 'unknown'];
     return {
       lines: linesBetween(key, place),
-      lenses: figures.map(({ titles, topic = 'capacity', asks, tooltip }, index) => ({
+      lenses: figures.map(({ titles, hasLastResort, topic = 'capacity', asks, tooltip }, index) => ({
         titles: titles.map((title) => title.replace(statusMarks.ok, mark)),
+        hasLastResort,
         command: {
           ...(asks === undefined
             ? { command: commands.showReport, arguments: [uri, topic] }

@@ -13,6 +13,11 @@ describe('a line of lenses', () => {
   const simulate = lens(['Simulate…']);
   const change = lens(['Δ HEAD: adds 12 TiKV in z1', 'Δ adds 12 TiKV in z1', 'Δ 1 change', 'Δ HEAD', 'Δ']);
   const needs = ['Needs 9, has 6: limited by disk space', 'Needs 9, has 6', ''];
+  const disks = {
+    ...lens(['Disks 45 % full, limit 52 %', 'Disks 45 %, limit 52 %', 'Disks 45 % full']),
+    hasLastResort: true,
+  };
+  const cached = (share: number) => lens([`Memory caches ${share} % of data`, `Data ${share} % cached`]);
   const rows: readonly (readonly [what: string, drafts: LensDraft[], line: string])[] = [
     ['has the longest titles that fit', [lens(needs), change], `${needs[0]} | Δ HEAD: adds 12 TiKV in z1`],
     [
@@ -38,6 +43,26 @@ describe('a line of lenses', () => {
       'lets a lens with an empty title go if the line is full',
       [later(50), simulate, lens(['64 GiB of memory', ''])],
       '(58) | Simulate…',
+    ],
+    [
+      'keeps the limit before a later lens grows',
+      [lens(['▲ Needs 12 TiKV, has 9']), disks, cached(4)],
+      '▲ Needs 12 TiKV, has 9 | Disks 45 % full, limit 52 % | Data 4 % cached',
+    ],
+    [
+      'keeps the limit before an earlier lens grows',
+      [lens(['✓ 3 TiKV are enough, no spare', '✓ 3 TiKV are enough']), disks, cached(16)],
+      '✓ 3 TiKV are enough | Disks 45 % full, limit 52 % | Data 16 % cached',
+    ],
+    [
+      'drops a word before it drops the limit',
+      [lens(['▲ Needs 15 TiKV, has 12']), disks, cached(100)],
+      '▲ Needs 15 TiKV, has 12 | Disks 45 %, limit 52 % | Data 100 % cached',
+    ],
+    [
+      'takes a last resort only if nothing else fits',
+      [lens(['✕ Needs 9 TiKV, has 3']), lens(['▲ Memory may peak at 75 GiB']), disks],
+      '✕ Needs 9 TiKV, has 3 | ▲ Memory may peak at 75 GiB | Disks 45 % full',
     ],
     ['shares the room among titles that come later', [later(0), later(0), later(0)], '(21) | (21) | (21)'],
   ];

@@ -67,7 +67,7 @@ describe('language server: a line of lenses has at most 70 columns', () => {
       return lines;
     };
 
-    const assertFit = async (files: readonly InputFile[]): Promise<void> => {
+    const assertFit = async (files: readonly InputFile[], keepsLimits = false): Promise<void> => {
       const folder = save(files);
       const lines: string[] = [];
       const uris = files.flatMap(({ path, text }) =>
@@ -75,6 +75,12 @@ describe('language server: a line of lenses has at most 70 columns', () => {
       );
       for (const uri of uris) lines.push(...(await checkedLines(uri)));
       for (const uri of uris) client.close(uri);
+      const lacksLimit = (line: string) => /\| (?:Disks|磁盘)[^|]*%/.test(line) && !/limit|上限/.test(line);
+      if (keepsLimits)
+        assert.deepEqual(
+          lines.filter((line) => line.includes('TiKV') && lacksLimit(line)),
+          [],
+        );
       const simulate = language === 'en' ? 'Simulate…' : '模拟…';
       assert.ok(
         lines.some((line) => /^[✓▲✕?] /.test(line)) && lines.some((line) => line.includes(simulate)),
@@ -84,7 +90,7 @@ describe('language server: a line of lenses has at most 70 columns', () => {
 
     for (const [name, , hasPlan] of sampleRows.filter((row) => row[1] === language))
       it(`samples/${name}${hasPlan ? '' : ', without a plan'} (${language})`, () =>
-        assertFit(hasPlan ? filesOf(name) : withoutPlans(filesOf(name))));
+        assertFit(hasPlan ? filesOf(name) : withoutPlans(filesOf(name)), true));
 
     it(`holds for random clusters (${language})`, () =>
       fc.assert(

@@ -68,9 +68,8 @@ describe('language server: sizing', () => {
       'tidb_servers: ✓ 3 TiDB are enough',
       'tidb_servers: CPU 44 % used',
       'tidb_servers: Memory fits N queries of 1 GiB',
-      'tikv_servers: ✓ 3 TiKV are enough, no spare',
-      // This line has no room for the limit, which the hover gives.
-      'tikv_servers: Disks 60 % full',
+      'tikv_servers: ✓ 3 TiKV are enough',
+      'tikv_servers: Disks 60 % full, limit 83 %',
       'tikv_servers: Data N % cached',
     ]);
     const found = await client.ask<CodeLens[]>('textDocument/codeLens', uri);
