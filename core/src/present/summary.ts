@@ -59,12 +59,20 @@ export interface Statement extends Omit<Remark, 'text'> {
   readonly source?: Value['source'];
 }
 
+/** The short form of a cell or of a column's title, for a terminal in which the table is too wide. */
+export interface NarrowForm {
+  readonly text: string;
+  /** Stands below the table, and says what the short form leaves out. */
+  readonly sentence: string;
+}
+
 /** A text with an optional status. The status only sets the colour, so the text must be clear without it. */
 export interface Value {
   readonly text: string;
   readonly status?: OutcomeStatus | undefined;
   /** A remark that is shown in a fainter colour. */
   readonly note?: string | undefined;
+  readonly narrow?: NarrowForm;
   /** A share from 0 to 1, which the report draws as a bar beside the text. */
   readonly bar?: number;
   /** True for the cells of the row that counts. They are printed in bold. */
@@ -83,6 +91,7 @@ export type Cell = string | Value;
 
 export interface Column {
   readonly title: string;
+  readonly narrow?: NarrowForm;
   readonly align: 'left' | 'right';
   /** Set if the cells are only values for a flag of the command line. A page leaves such a column out. */
   readonly isForFlag?: boolean;

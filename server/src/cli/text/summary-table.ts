@@ -2,16 +2,46 @@
 
 import { punctuation, sanitizeLine } from '#core/base';
 import { width, wrapped } from '#core/model';
-import { type Table, toValue } from '#core/present';
+import { type Table, toValue, type Value } from '#core/present';
 import type { PrintOptions } from '../output/check-text';
 import { screen } from './screen';
 import { formatTable } from './table';
 
-/** Formats a table to fit the screen, by wrapping the cells of its widest columns. A cell's note is printed inside the cell. */
-export function fittedTable(
+/**
+ * Formats a table to fit the screen. While it is too wide, its columns take their narrow forms, from right to left.
+ * Only then are cells wrapped.
+ */
+export function fittedTable(table: Table, print: PrintOptions, screenColumns = screen.columns): string[] {
+  let { columns, rows } = table;
+  const sentences: string[] = [];
+  for (const [index, column] of [...columns.entries()].reverse()) {
+    const forms = [column, ...rows.map((row) => toValue(row[index] ?? ''))].flatMap(
+      (one) => one.narrow ?? [],
+    );
+    if (forms.length === 0 || fits({ columns, rows }, print, screenColumns)) continue;
+    sentences.unshift(...forms.map(({ sentence }) => sentence));
+    columns = columns.with(index, { ...column, title: column.narrow?.text ?? column.title });
+    rows = rows.map((row) => row.map((cell, at) => (at === index ? narrowCell(toValue(cell)) : cell)));
+  }
+  const below = sentences.join(punctuation(print.language).sentence);
+  return [
+    ...wrappedTable({ columns, rows }, print, screenColumns),
+    ...(below ? wrapped(sanitizeLine(below), screenColumns - 2).map((line) => `  ${line}`) : []),
+  ];
+}
+
+const narrowCell = (cell: Value): Value => ({ ...cell, text: cell.narrow?.text ?? cell.text });
+
+/** Returns true if no cell must be wrapped. Each row then takes one line, and so do the titles. */
+function fits(table: Table, print: PrintOptions, screenColumns: number): boolean {
+  return wrappedTable(table, print, screenColumns).length === table.rows.length + 1;
+}
+
+/** Formats a table, and wraps the cells of its widest columns if it is too wide. A cell's note is printed inside the cell. */
+function wrappedTable(
   { columns, rows }: Table,
   { style, language }: PrintOptions,
-  screenColumns = screen.columns,
+  screenColumns: number,
 ): string[] {
   const cells = rows.map((row) =>
     row.map(toValue).map(({ text, note, status, isStrong }) => ({

@@ -1,6 +1,6 @@
 /** Words what today's memory buys: as a table's cell, as a lens's titles, and as the arithmetic behind both. */
 
-import { formatIn, type Language, message, tr } from '../../../base/messages/message';
+import { type Format, formatIn, type Language, message, tr } from '../../../base/messages/message';
 import { punctuation } from '../../../base/messages/punctuation';
 import {
   naturalByteFamily,
@@ -15,12 +15,21 @@ import type {
   TidbBenefit,
   TikvBenefit,
 } from '../../../model/results/size/memory-benefits';
+import type { Value } from '../../summary';
 
 const cells = {
   all: tr('{total}, caches {share} of the data'),
   hot: tr('{total}, caches {share} of hot data'),
   cache: tr('{total}, {bytes} of block cache'),
   fits: tr('{total}, fits {queries}'),
+};
+
+/** What a cell says, as a sentence for a table that is too wide. */
+const belowTable = {
+  all: tr('TiKV’s memory caches {share} of the data.'),
+  hot: tr('TiKV’s memory caches {share} of the hot data.'),
+  cache: tr('A TiKV’s memory has {bytes} of block cache.'),
+  fits: tr('A TiDB’s memory fits {queries}.'),
 };
 
 const titles = {
@@ -66,13 +75,17 @@ function queriesText({ queries: count, queryBytes, guessedBytes }: TidbBenefit) 
 }
 
 /** Returns a cell such as `64 GiB, caches 3 % of the data`. */
-export function benefitCell(benefit: MemoryBenefit, language: Language): string {
+export function benefitCell(benefit: MemoryBenefit, language: Language): Value {
   const [format, total] = [formatIn(language), printHardwareBytes(benefit.totalBytes)];
-  if (benefit.role === 'tidb') return format(cells.fits, { total, queries: queriesText(benefit) });
+  const cell = (kind: keyof typeof cells, args: Parameters<Format>[1]) => ({
+    text: format(cells[kind], { total, ...args }),
+    narrow: { text: total, sentence: format(belowTable[kind], args) },
+  });
+  if (benefit.role === 'tidb') return cell('fits', { queries: queriesText(benefit) });
   const { cached } = benefit;
   return cached
-    ? format(cached.isHot ? cells.hot : cells.all, { total, share: printShare(cached.share, 'rough') })
-    : format(cells.cache, { total, bytes: printCacheBytes(benefit) });
+    ? cell(cached.isHot ? 'hot' : 'all', { share: printShare(cached.share, 'rough') })
+    : cell('cache', { bytes: printCacheBytes(benefit) });
 }
 
 /** Returns the titles of a lens, from the longest to the shortest. */

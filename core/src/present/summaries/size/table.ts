@@ -37,6 +37,7 @@ const messages = {
   has: tr('Have'),
   needs: tr('Need'),
   needsBy: tr('Need by {when}'),
+  needsAreFor: tr('“Need” is the count for {when}.'),
   cpuToday: tr('CPU today'),
   memoryToday: tr('Memory today'),
   diskToday: tr('Disk today'),
@@ -195,7 +196,12 @@ export function roleTable(
   const columns = [
     leftColumn(format(messages.role)),
     rightColumn(format(messages.has)),
-    leftColumn(when ? format(messages.needsBy, { when }) : format(messages.needs)),
+    when
+      ? {
+          ...leftColumn(format(messages.needsBy, { when })),
+          narrow: { text: format(messages.needs), sentence: format(messages.needsAreFor, { when }) },
+        }
+      : leftColumn(format(messages.needs)),
     rightColumn(holdings ? 'CPU' : format(messages.cpuToday)),
     leftColumn(format(holdings || hasMemoryToBuy ? messages.memory : memoryToday)),
     leftColumn(format(holdings || hasDiskToBuy ? messages.disk : diskToday)),
