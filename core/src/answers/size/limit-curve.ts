@@ -3,6 +3,7 @@
  * coming months, and uses the same model as the orders.
  */
 
+import { remembered } from '../../base/collections/remembered';
 import type { Unrendered } from '../../base/messages/rendered';
 import { mapInSteps, type Steps } from '../../base/steps';
 import { diskPartsReader } from '../../model/budgets/disk/instance-parts';
@@ -32,10 +33,10 @@ import { lazyInterval } from '../../model/sizing/intervals';
 import type { Outlook } from '../../model/sizing/work';
 import { needsSampleOf } from '../judge/losses';
 import { unknownIfGuessed } from '../objectives/capacity';
-import type { NodeCounter } from './count-nodes';
+import { countersOf, type NodeCounter } from './count-nodes';
 import { proposedOrdersOf } from './needs';
 import type { Order } from './order';
-import { orderedCountsOf } from './verdict/accepted-orders';
+import { orderedCountsOf, ordersOf } from './verdict/accepted-orders';
 
 export interface CurveOptions {
   readonly horizon: number;
@@ -46,17 +47,21 @@ export interface CurveOptions {
 /** The number of equal steps in a curve. With 12 steps, a curve of n years has steps of n months. */
 const stepCount = 12;
 
-/**
- * Returns the curve, or null if no limit is found or the first limit rests on a guess. Each of the `counters` finds the
- * node count of one component.
- */
-export function* limitCurve(
-  described: Description,
-  counters: readonly NodeCounter[],
-  orders: readonly Order[],
-  { horizon, today }: CurveOptions,
-): Steps<Unrendered<LimitCurve> | null> {
+type Curve = Unrendered<LimitCurve> | null;
+
+/** The search for remedies and the answer itself both ask for today's curve. */
+const knownCurves = remembered((_: Description) => new Map<string, Curve>());
+
+/** Returns the curve, or null if no limit is found or the first limit rests on a guess. */
+export function* limitCurve(described: Description, options: CurveOptions): Steps<Curve> {
+  const [known, key] = [knownCurves(described), `${options.horizon} ${options.today}`];
+  if (!known.has(key)) known.set(key, yield* tracingCurve(described, options));
+  return known.get(key) ?? null;
+}
+
+function* tracingCurve(described: Description, { horizon, today }: CurveOptions): Steps<Curve> {
   const { demand } = described;
+  const [counters, orders] = [countersOf(described, demand), ordersOf(described, horizon)];
   const orderOf = ({ component }: NodeCounter) => orders.find((order) => order.component === component);
   // Skip the components whose load is unknown. Their orders give no reason for the count, so `because` is null.
   // It is also null if no count is enough, but such a component does reach a limit.

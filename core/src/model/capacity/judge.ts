@@ -25,7 +25,7 @@ import { leastNodes } from './least-nodes';
 import { displacesVoters } from './losses/displaced-voters';
 import { repairableData, repairWayOf } from './losses/repair-way';
 import { maxSkewOf, placedCopies, proportionalCopies } from './placed-copies';
-import { evenAnywhere, evenInPlace } from './places/even-shares';
+import { evenAnywhere, evenInPlace, mayHaveTooManyRegions } from './places/even-shares';
 import { withLogsInCopies, withoutOwnLogs } from './places/raft-logs';
 import { sampledCopies } from './sampled-copies';
 import { type ServingGroups, situationOf } from './shares';
@@ -179,11 +179,13 @@ function usageReader(
 ) {
   const allLoads = loadsOf(demand.works, coarsenedFleet(fleet).groups, outlook);
   const loads = allLoads.filter(({ work }) => work.resource !== 'regions');
-  const regionLoads = allLoads.filter((load) =>
-    usagesIn === usagesBeyond ? mayHaveTooManyRegions(load) : load.work.resource === 'regions',
-  );
-  const regionsIn = (even: () => ServingGroups, failure?: string): Shortfall[] =>
-    regionLoads.length === 0 ? [] : usagesIn(even(), regionLoads).map((usage) => ({ failure, ...usage }));
+  const regionLoads = allLoads.filter(({ work }) => work.resource === 'regions');
+  const regionsIn = (situation: ServingGroups, even: () => ServingGroups, failure?: string): Shortfall[] =>
+    regionLoads.some(
+      (load) => usagesIn !== usagesBeyond || mayHaveTooManyRegions(fleet.rules, situation, load),
+    )
+      ? usagesIn(even(), regionLoads).map((usage) => ({ failure, ...usage }))
+      : [];
   // A restore runs on a cluster with all of its nodes, so it is no load during a failure.
   const isRestore = ({ work }: Load) => work.resource === 'restore';
   const failureLoads = loads.some(isRestore) ? loads.filter((load) => !isRestore(load)) : loads;
@@ -208,7 +210,8 @@ function usageReader(
     const usages: Shortfall[] = usagesIn(situation, failureLoads).map((usage) => ({ failure, ...usage }));
     const needsRoom = isRebuilt(fleet, lost, way);
     const even = () => (way === 'anywhere' ? evenAnywhere(fleet.rules, situation) : evenInPlace(situation));
-    if (needsRoom && repairableData(fleet.rules) !== 'none') usages.push(...regionsIn(even, failure));
+    if (needsRoom && repairableData(fleet.rules) !== 'none')
+      usages.push(...regionsIn(situation, even, failure));
     if (needsRoom && way === 'in-place') return [...usages, ...firstTargets(survivors, situation, failure)];
     return [
       ...(needsRoom ? usagesIn(situation, diskLoads) : []).map((usage) => ({ failure, ...usage })),
@@ -220,16 +223,11 @@ function usageReader(
   return {
     allUp: (): Shortfall[] => [
       ...usagesIn(situationAllUp(fleet), loads).map((usage) => ({ failure: undefined, ...usage })),
-      ...regionsIn(() => evenInPlace(situationAllUp(fleet))),
+      ...regionsIn(situationAllUp(fleet), () => evenInPlace(situationAllUp(fleet))),
       ...(judgesBalance(fleet, way) ? firstTargets(coarsenedFleet(fleet).groups, situationAllUp(fleet)) : []),
     ],
     after: repairableData(fleet.rules) === 'none' ? withoutTikvRepair : after,
   };
-}
-
-/** A store holds at most one replica of each Region. */
-function mayHaveTooManyRegions({ work, amount }: Load): boolean {
-  return work.resource === 'regions' && amount > work.copies * (work.typicalCapacity ?? 0);
 }
 
 /** PD fills small disks first, and the headroom limits each disk before a loss. With `in-place`, the repairs cover that. */

@@ -7,6 +7,7 @@ import { remembered, rememberedPair } from '../../../base/collections/remembered
 import type { CopyRule } from '../../mean-shares/copy-rule';
 import { spreadCopies } from '../../mean-shares/spread';
 import { type ServingGroups, type Share, storesIn, totalCopiesOf } from '../shares';
+import type { Load } from '../usage';
 
 /** Returns the situation with the replicas as far apart as PD puts them while all disks have room. */
 export const evenInPlace = remembered((situation: ServingGroups) =>
@@ -26,6 +27,26 @@ export const evenAnywhere = rememberedPair((rules: readonly CopyRule[], situatio
     ),
   );
 });
+
+/**
+ * Returns false if no even spread of the situation exceeds the limit of Regions, so that a search need not work one out.
+ * A store holds at most one replica of each Region. Under a single rule, a repair that may use more stores also leaves
+ * the fullest with no more than one in place does.
+ */
+export function mayHaveTooManyRegions(
+  rules: readonly CopyRule[],
+  situation: ServingGroups,
+  { work, amount }: Load,
+): boolean {
+  const mostCopies = (work.copies * (work.typicalCapacity ?? 0)) / amount;
+  if (mostCopies >= 1) return false;
+  return (
+    rules.filter(({ component }) => component === 'tikv').length > 1 ||
+    situation.some(({ shares }) =>
+      shares.some(({ whenEmpty, room }) => Math.max(whenEmpty, room) > mostCopies),
+    )
+  );
+}
 
 function withCopies(
   situation: ServingGroups,
