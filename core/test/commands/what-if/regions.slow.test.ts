@@ -119,27 +119,61 @@ const clusters = fc
     }),
   );
 
+const busyClusters = fc
+  .tuple(clusters, fc.constantFrom(20_000, 60_000, 120_000, 200_000), fc.constantFrom(256, 32, 16))
+  .map(([cluster, qps, memoryGib]) => ({ ...withQps(cluster, qps), memoryGib }));
+
+const withQps = (cluster: Crowded, qps: number): Crowded => ({
+  ...cluster,
+  workload: cluster.workload?.replace(/qps: \d+/, `qps: ${qps}`) ?? '',
+});
+
+/** Returns the stores that the cluster needs once all its disks have grown by each factor. */
+const countsWithDisks = (cluster: Crowded, factors = [1, 1.5, 2, 4]) =>
+  factors.map((factor) => storesFor(crowded({ ...cluster, diskTb: factor * cluster.diskTb })).count);
+
+function assertNeverRises(cluster: Crowded): void {
+  const counts = countsWithDisks(cluster);
+  assert.deepEqual(
+    counts,
+    counts.toSorted((a, b) => b - a),
+  );
+}
+
+/** Small disks stop the rebuild of a lost zone, and so spare the other stores its writes. */
+const cutShort: Crowded = {
+  tikv: [3, 2, 2],
+  diskTb: 1,
+  usedTb: 6,
+  workload: 'qps: 60000',
+  objectives: 'survive: zone',
+};
+
 describe('the laws of disks and options', () => {
-  // A store with more room takes more replicas in a repair, and their writes. So this holds only while its CPU is ample.
   it('a larger disk never needs more nodes for the data and its Regions', () =>
     fc.assert(
-      fc.property(clusters, (cluster) => {
-        const counts = [1, 1.5, 2, 4].map(
-          (factor) =>
-            storesFor(
-              crowded({
-                ...cluster,
-                workload: cluster.workload?.replace(/qps: \d+/, 'qps: 1000') ?? '',
-                diskTb: factor * cluster.diskTb,
-              }),
-            ).count,
-        );
-        assert.deepEqual(
-          counts,
-          counts.toSorted((a, b) => b - a),
-        );
-      }),
+      fc.property(clusters, (cluster) => assertNeverRises(withQps(cluster, 1000))),
       runs(60),
+    ));
+
+  it('nor for any load or memory, if each repair has room in place', () =>
+    fc.assert(
+      fc.property(busyClusters, fc.constantFrom('host', 'zone'), (cluster, level) =>
+        assertNeverRises({ ...cluster, objectives: `survive: ${level}, repair: in-place` }),
+      ),
+      { ...runs(60), examples: [[{ ...cutShort, memoryGib: 32 }, 'zone']] },
+    ));
+
+  // PD gives no replica to a full store. So a larger disk can take more of a repair, and its store more of the load.
+  it('otherwise, it needs no more than the load after a whole repair does', () =>
+    fc.assert(
+      fc.property(busyClusters, (cluster) => {
+        const [withEndlessRoom = 0, ...counts] = countsWithDisks(cluster, [1000, 1, 1.5, 2, 4]);
+        const isWithin = (count: number, at: number) =>
+          count <= Math.max(counts[at - 1] ?? count, withEndlessRoom);
+        assert.ok(counts.every(isWithin), `${counts}, and ${withEndlessRoom} with endless room`);
+      }),
+      { ...runs(60), examples: [[{ ...cutShort, memoryGib: 32 }]] },
     ));
 
   it('each option, once applied, ends its shortage', () =>

@@ -12,6 +12,7 @@ export interface Crowded extends Shape {
   readonly usedTb: number;
   /** The measured number. Without it, the Regions are estimated from the data. */
   readonly regions?: number | undefined;
+  readonly memoryGib?: number;
   readonly workload?: string;
   readonly objectives?: string;
   readonly prices?: string;
@@ -30,7 +31,10 @@ export function crowded(cluster: Crowded): InputFile[] {
     text:
       path === 'topology.yaml'
         ? `# regionwise: version=${version}\n${text}`
-        : text.replace(/disk: \d TB }/, `disk: 1 TB }, tikv: { disk: ${diskTb} TB }`),
+        : text.replace(
+            /disk: \d TB }/,
+            `disk: 1 TB }, tikv: { disk: ${diskTb} TB, memory: ${cluster.memoryGib ?? 256} GiB }`,
+          ),
   }));
 }
 
