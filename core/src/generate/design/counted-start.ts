@@ -18,7 +18,7 @@ import { defaultTopologyNames } from '../new/files';
 import { exampleZone } from '../new/layout';
 import { questions } from '../new/questions';
 import { defaultCopies } from '../new/wishes';
-import { designNewCluster } from './new-cluster';
+import { recommendedNewCluster } from './design';
 import { designOutcome, doubtsOf, risksOf } from './outcome';
 import { readWish } from './wish';
 
@@ -28,9 +28,6 @@ const messages = {
   ),
   zones: tr(
     'On Kubernetes, the QPS decides the number of Pods only in three zones or more.<cli> Add --zones 3.</cli>',
-  ),
-  cheapest: tr(
-    'This is the cheapest cluster.<cli> `regionwise design` compares it with a recommended one.</cli>',
   ),
   nothing: tr('No cluster is enough. {what}: {reason}'),
 };
@@ -50,7 +47,7 @@ export type CountedStart =
   | { readonly flag?: string; readonly problem: Message };
 
 /**
- * Returns the files of the cheapest design on generic machines. Returns undefined if the caller should ask the usual
+ * Returns the files of the recommended design on generic machines. Returns undefined if the caller should ask the usual
  * questions of `new` instead.
  */
 export function startFromDesign(
@@ -103,15 +100,10 @@ export function startFromDesign(
     },
   );
   if (!wish.ok) return { problem: wish.problem };
-  const { found, rejected } = toEnd(designNewCluster(wish.result));
+  const { found, rejected } = toEnd(recommendedNewCluster(wish.result));
   const [topology, plan] = (found?.files ?? []).map((file) => ({ name: file.path, text: file.text }));
   if (found !== undefined && topology !== undefined && plan !== undefined) {
-    const risks = risksOf(wish.result, found);
-    const notes = [
-      ...risks,
-      ...doubtsOf(found).flatMap(({ texts }) => texts),
-      ...(risks.length > 0 ? [message(messages.cheapest)] : []),
-    ];
+    const notes = [...risksOf(wish.result, found), ...doubtsOf(found).flatMap(({ texts }) => texts)];
     return {
       files: [topology, plan],
       pools: found.design.pools,

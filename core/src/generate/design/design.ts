@@ -149,6 +149,18 @@ function* firstSearch(task: Task): Steps<readonly [DesignAttempt, Task]> {
   ];
 }
 
+/** Returns the design to recommend, and the search for a sound one that led to it. */
+function* recommending({ wish, search }: Task, cheapest: FoundDesign): Steps<[FoundDesign, DesignAttempt]> {
+  const attempt = yield* soundDesign(wish, cheapest, search);
+  return [attempt.found ?? (yield* nearestDesign(wish, cheapest, search)), attempt];
+}
+
+/** Searches only for the recommended design of a new cluster, without the others that `design` shows beside it. */
+export function* recommendedNewCluster(wish: Wish): Steps<DesignAttempt> {
+  const [attempt, task] = yield* firstSearch({ wish, search: searchNewCluster });
+  return attempt.found ? { ...attempt, found: (yield* recommending(task, attempt.found))[0] } : attempt;
+}
+
 /**
  * Returns a design that survives a wider failure: a zone instead of a host, or a region instead of a zone. If there is
  * none, tries five replicas. The design meets the other objectives, including the budget, and is at least as likely to
@@ -190,8 +202,9 @@ function* searchDesigns(givenTask: Task): Steps<Designed> {
   if (cheapest === undefined) return { result: yield* noDesign(task, attempt), files: [] };
   const { onlyCheapest, isBrief, from, language, horizon, written } = wish.options;
   yield 0.3;
-  const soundAttempt = onlyCheapest ? attempt : yield* soundDesign(wish, cheapest, search);
-  const recommended = soundAttempt.found ?? (yield* nearestDesign(wish, cheapest, search));
+  const [recommended, soundAttempt] = onlyCheapest
+    ? [cheapest, attempt]
+    : yield* recommending(task, cheapest);
   const weighedGuesses = onlyCheapest ? [] : yield* guessesOf(recommended, horizon, language);
   const earlyResult = {
     ...(yield* resultOf(task, cheapest, recommended)),
