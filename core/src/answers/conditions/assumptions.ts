@@ -20,6 +20,7 @@ import type { Topic } from '../../model/results/statements/remark';
 import { type Assumption, shownAssumption } from '../../model/results/verdict';
 import { scopeName } from '../../model/sizing/components';
 import { statedFillOf } from '../../model/sizing/measured/stated-fill';
+import { knowsTiflashCpu } from '../../model/sizing/tiflash/queries';
 
 const messages = {
   noTidb: [tr('The files list no TiDB server, so one is assumed to stay up.')],
@@ -50,7 +51,7 @@ const messages = {
     tr('The TiKV disks are assumed to have room for the data.'),
     tr('To check that, set `hardware.tikv.disk`.'),
   ],
-  load: [tr('The remaining {scopes} are assumed to carry the load.'), tr('To check that, set `{source}`.')],
+  load: [tr('The remaining {scopes} are assumed to carry the load.'), tr('To check that, set {keys}.')],
 };
 
 /** The command that shows the states of Pods and their Nodes. */
@@ -201,10 +202,16 @@ export function loadAssumption(described: Description, services: readonly Servic
   });
   if (roles.length === 0) return [];
   const scopes = listOf(roles.map(scopeName));
-  const source = roles.every((role) => role === 'tiflash') ? 'workload.analytics' : 'workload.qps';
-  return [
-    shown('load:assumed', messages.load, [source, ...roles.map((role) => `observed.${role}Cpu`)], { scopes }),
-  ];
+  const { workload, plan } = described.demand.subject;
+  // A role whose load is stated lacks only its cores.
+  const missing = roles.map((role) => {
+    if (role === 'tiflash') return knowsTiflashCpu(plan) ? 'hardware.tiflash.cpu' : 'workload.analytics';
+    return workload.knowsQueries ? `hardware.${role}.cpu` : 'workload.qps';
+  });
+  const keys = workload.knowsQueries ? missing : missing.slice(0, 1);
+  const sources = [...keys, ...roles.map((role) => `observed.${role}Cpu`)];
+  const args = { scopes, keys: listOf(keys.map((key) => `\`${key}\``)) };
+  return [shown('load:assumed', messages.load, sources, args)];
 }
 
 /** Returns the assumption that rebuilt copies fit, if the amount of data or the size of the disks is unknown. */

@@ -42,6 +42,7 @@ const few = {
   upTo: tr('at most'),
   ifUp: tr('if it spares {roles}'),
   direct: tr('through TiProxy'),
+  setCores: tr('give the cores'),
   setLoad: tr('give QPS and cores'),
   ofRegions: tr('of the Regions'),
   majority: tr('TiKV keeps a majority'),
@@ -64,17 +65,21 @@ const clauses = {
 };
 
 /** A verdict that depends on an unknown load names that as an assumption, so this figure waits for `--all`. */
-const unknownLoad: FigureReading = {
-  text: message(messages.unknown),
-  note: message(tr('the QPS or the cores are not given')),
-  rank: 'detail',
-  large: {
-    value: message(messages.unknown),
-    note: message(few.setLoad),
-    status: 'unknown',
-    assumedKeys: ['workload.qps'],
-  },
-};
+function unknownLoad({ outcome }: SimulateResult): FigureReading {
+  const rests = new Set(outcome.conditions.flatMap(({ rests }) => rests));
+  const coreKeys = [...rests].filter((key) => /^hardware\.\w+\.cpu$/.test(key));
+  return {
+    text: message(messages.unknown),
+    note: message(tr('the QPS or the cores are not given')),
+    rank: 'detail',
+    large: {
+      value: message(messages.unknown),
+      note: message(coreKeys.length > 0 ? few.setCores : few.setLoad),
+      status: 'unknown',
+      assumedKeys: coreKeys.length > 0 ? coreKeys : ['workload.qps'],
+    },
+  };
+}
 
 export const maxFigures = 4;
 
@@ -110,7 +115,7 @@ function plainFigures(result: SimulateResult): (SimulationFigure | undefined)[] 
     figureOf('lost-data', messages.dataLost, lossOf(result)),
     showsOperations ? operationsFigure(result) : (repair ?? unneededRepairFigure(result)),
     tiflash,
-    loadFigure(result) ?? figureOf('load', messages.load, unknownLoad),
+    loadFigure(result) ?? figureOf('load', messages.load, unknownLoad(result)),
   ];
 }
 
