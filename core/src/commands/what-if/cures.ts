@@ -7,6 +7,7 @@ import { isShortage } from '../../answers/conditions/shortage';
 import { cached, groupBy } from '../../base/collections/maps';
 import { once, remembered } from '../../base/collections/remembered';
 import type { SizedRole } from '../../base/facts/hardware';
+import type { Language } from '../../base/messages/message';
 import {
   capacityStep,
   mergeStep,
@@ -64,6 +65,7 @@ export class Cures {
     private readonly descriptionOf: (proposal: Proposal) => Description,
     private readonly before: QuickSizeResult,
     private readonly horizon: number,
+    private readonly language: Language,
   ) {
     this.unchanged = { proposal: start, steps: [] };
   }
@@ -93,7 +95,7 @@ export class Cures {
   setting(): TriedProposal {
     const safe = this.safeSettings();
     return safe === this.unchanged && this.lacksDisks()
-      ? this.ifItHelps(safe, isolationStep(safe.proposal))
+      ? this.ifItHelps(safe, isolationStep(safe.proposal, this.language))
       : safe;
   }
 

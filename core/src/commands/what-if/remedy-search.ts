@@ -96,7 +96,7 @@ export class RemedySearch {
     this.horizon = options.horizon ?? horizonOf(start.plan);
     this.obstacle = before.needs.some(({ short }) => short) ? { why: message(messages.untried) } : {};
     this.descriptionOf = (proposal) => (proposal === start ? today : descriptionOf(proposal));
-    this.cures = new Cures(start, this.descriptionOf, before, this.horizon);
+    this.cures = new Cures(start, this.descriptionOf, before, this.horizon, options.language);
   }
 
   /** Returns the remedy of a kind. If it leaves a shortage of memory, it also lowers the caches. */

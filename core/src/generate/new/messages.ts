@@ -109,7 +109,7 @@ export function explanationLines(
   return wrapped(text, maxColumns - prefix.length).map((line) => prefix + line);
 }
 
-/** Returns the comments which say that no failure domain is spare on purpose, and silence the finding about it. */
+/** Returns `noSpareComment` if the layout has no spare failure domain. */
 export function noSpareLines(
   { machines, isolation, copies }: StarterLayout,
   language: Language,
@@ -118,7 +118,11 @@ export function noSpareLines(
   const domains = machines.flatMap(({ tikv, region, zone, rack, address }) =>
     tikv ? [{ region, zone, rack: `${zone}/${rack}`, host: address }[isolation]] : [],
   );
-  if (new Set(domains).size !== copies) return [];
+  return new Set(domains).size === copies ? noSpareComment(isolation, language, column) : [];
+}
+
+/** Returns the comments which say that no failure domain is spare on purpose, and silence the finding about it. */
+export function noSpareComment(isolation: string, language: Language, column: number): readonly string[] {
   return [
     ...explanationLines('noSpare', language, column, { level: levelWord(isolation) }),
     `${' '.repeat(column)}# regionwise-disable-next-line labels/isolation-no-spare`,

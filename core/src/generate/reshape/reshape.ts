@@ -31,6 +31,7 @@ import { replicas } from './replicas';
 import { set } from './set';
 import { forwarding } from './settings/forwarding';
 import { isolation } from './settings/isolation';
+import { noSpareEdits } from './settings/no-spare';
 import { withoutStaleComments } from './stale-comments';
 import { withoutStaleLinks } from './stale-links';
 import { changed, type EditStep, inTurn } from './steps';
@@ -110,12 +111,14 @@ export function kindRefusal({ cluster }: Pick<Proposal, 'cluster'>, edit: Cluste
 export function withEdit(proposal: Proposal, edit: ClusterEdit, language: Language): Result<Proposal> {
   const problem = kindRefusal(proposal, edit);
   if (problem !== undefined) return { ok: false, problem };
+  const setsIsolation = edit.kind === 'layout' || edit.kind === 'isolation';
   const after = inTurn(
     endingImitation((one) => made(one, edit)),
     withFittingIsolation,
     withRenewedRules,
     withFarTimeouts(proposal),
     withoutStaleComments(proposal),
+    (one) => changed(one, setsIsolation ? noSpareEdits(proposal, one, language) : {}),
     withoutStaleLinks(proposal),
     renewingScript(proposal, language),
   )(proposal);

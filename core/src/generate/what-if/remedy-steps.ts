@@ -10,6 +10,7 @@ import { newLocationsText } from '../../answers/size/order';
 import { groupBy } from '../../base/collections/maps';
 import type { SizedRole } from '../../base/facts/hardware';
 import { atLeast, survivalPreferencesSince } from '../../base/facts/versions';
+import type { Language } from '../../base/messages/message';
 import { message, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
 import { replaceScalar } from '../../base/text/edit/edit';
@@ -24,6 +25,7 @@ import { textOf } from '../../model/sizing/memory/size-keys';
 import { preferencesClause } from '../../rules/policies/isolation-lost';
 import { writeSizes } from '../../rules/resources/memory/write-sizes';
 import type { Proposal } from '../../workspace/proposal/proposal';
+import { noSpareEdits } from '../reshape/settings/no-spare';
 import type { ControlEdits } from './control-definition';
 import { controlFor } from './control-for';
 import { largerTypeSteps } from './larger-types';
@@ -106,7 +108,8 @@ export const replaceStep: RemedyStep = {
  * Returns the step that keeps PD from rebuilding a lost zone in the other zones, which then need no room for it. That
  * applies only if each zone has exactly one copy, and if PD takes its settings from the topology.
  */
-export function isolationStep({ cluster, plan }: Proposal): RemedyStep | undefined {
+export function isolationStep(proposal: Proposal, language: Language): RemedyStep | undefined {
+  const { cluster, plan } = proposal;
   const { survivalDomains, replicas } = describeCluster(cluster, plan).demand.subject;
   const { level, domains } = survivalDomains.domains;
   if (
@@ -123,6 +126,7 @@ export function isolationStep({ cluster, plan }: Proposal): RemedyStep | undefin
     givesUpSafety: true,
     changes: [{ key: 'replication.isolation-level', value: level }],
     edits: { edits: setReplication(cluster, 'isolation-level', level) },
+    laterEdits: [(edited) => noSpareEdits(proposal, edited, language)],
   };
 }
 
