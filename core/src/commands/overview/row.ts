@@ -113,21 +113,25 @@ function withOwnCopy(cluster: Cluster | undefined, analysis: Analysis) {
   return { cluster: copy.cluster, analysis: { ...analysis, ...withCluster(analysis, cluster, copy) } };
 }
 
+type Purchase = Pick<PurchaseLine, 'component' | 'what' | 'orderBy' | 'neededBy' | 'costPerMonth'>;
+
 /** A verdict does not wait for the remedies of a large cluster, but its orders need them. */
 function* findingPurchases(
   cluster: Cluster,
   analysis: Analysis,
   size: SizeResult,
-): Steps<readonly PurchaseLine[]> {
+): Steps<readonly Purchase[]> {
   if (size.unread) return [];
   const { language, today } = analysis;
   const options = yield* findingRemedies(proposalOf(analysis, cluster), { language, today });
-  return chosenRemedy(options)?.purchases ?? [];
+  // Today's bill has the nodes on order already, so they add no cost.
+  const onOrder = (size.onOrder?.dueFirst ?? []).map((nodes) => ({ ...nodes, costPerMonth: null }));
+  return [...onOrder, ...(chosenRemedy(options)?.purchases ?? [])];
 }
 
 function sizeFigures(
   size: SizeResult,
-  purchases: readonly PurchaseLine[],
+  purchases: readonly Purchase[],
   knowsGrowth: boolean,
 ): Partial<ClusterRow> {
   if (size.unread) return {};

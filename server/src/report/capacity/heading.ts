@@ -73,7 +73,9 @@ export function capacityHeadline(
     const about = isShortage(status) ? asSentence(headline, language) : reasonFor(ofMemory, language);
     return { status: memory.status, headline: memory.reason, about };
   }
-  const lacksNodes = decidedBy === 'nodes' && (hasNoCount || size.additions.length > 0);
+  // Nodes on order that are due first lead the headline of the files, whichever option follows them.
+  const isOnOrderFirst = Boolean(size.onOrder?.dueFirst.length);
+  const lacksNodes = !isOnOrderFirst && decidedBy === 'nodes' && (hasNoCount || size.additions.length > 0);
   if (option && lacksNodes && deployed !== size)
     return {
       status,

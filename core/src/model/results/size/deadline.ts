@@ -41,5 +41,10 @@ export interface OnOrder {
   readonly nodes: readonly { readonly component: Component; readonly count: number }[];
   /** The last day on which the running nodes are enough without them. Null if no such day is in sight. */
   readonly neededBy: string | null;
+  /** Those that are due before the next order of the files, the earliest first. The headline then names the first. */
+  readonly dueFirst: readonly (Pick<PurchaseDates, 'orderBy' | 'neededBy'> & {
+    readonly component: Component;
+    readonly what: Words;
+  })[];
   readonly sentence: Words;
 }
