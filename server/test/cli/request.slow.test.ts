@@ -51,7 +51,7 @@ describe('the purchase request', () => {
       write('wanted/shop', applied(kind));
       const before = request(`today/shop --choose ${kind}`);
       assert.match(before, /\| Order \|/);
-      assert.equal(request('wanted/shop --deployed today/shop'), before);
+      assert.equal(request(`wanted/shop --deployed today/shop --choose ${kind}`), before);
       assert.doesNotMatch(request('wanted/shop --deployed wanted/shop'), /\| Order \|/);
     });
 

@@ -1,30 +1,37 @@
-/** An option has one first date and one cost, in the tab *Capacity* and among all clusters. */
+/** An option has one first date and one cost, in the tab *Capacity*, the first lens, the status bar and among all clusters. */
 
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { addDays } from '#core/base';
 import { toEnd } from '#core/base/steps';
 import { analyse } from '#core/check/analyse';
+import { size } from '#core/commands/size';
 import { WhatIf } from '#core/commands/what-if/what-if';
 import { clusterId } from '#core/input';
-import type { OverviewResult } from '#core/model';
-import { wordedFigure } from '#core/present';
+import type { ClusterOverview, OverviewResult } from '#core/model';
+import { remedyCost, wordedFigure } from '#core/present';
 import { allClustersFigures } from '#core/present/summaries/overview/key-figures';
 import type { InputFile } from '#core/workspace/files';
+import { overviewRows } from '#server/lsp/work/overview/rows';
 import { purchasePlan } from '#server/lsp/work/proposal/purchase-plan';
+import { verdict } from '#server/lsp/work/verdict';
+import { remedies } from '#server/lsp/work/what-if';
 import { textOf } from './fixture';
 
 const options = { language: 'en', today: '2027-01-08' } as const;
 const deployed = ['topology.yaml', 'topology.plan.yaml'].map((path) => ({
   path,
-  text: readFileSync(`samples/growing/${path}`, 'utf8'),
+  text: readFileSync(`samples/growing/${path}`, 'utf8').replace(
+    /^observed:\n(?: {2}otherFiles:.*\n)?/m,
+    'observed:\n  otherFiles: 0\n',
+  ),
 }));
 
-/** Returns the files with the nodes that are enough for a year. That is the first of two orders. */
+/** Returns the files after the option `nodes` is applied. That writes the first of its two orders. */
 function withFirstOrder(): InputFile[] {
   const analysis = analyse(deployed, options);
   assert.ok(analysis.clusters[0]);
-  const wanted = { remedy: 'nodes', horizon: 12 } as const;
+  const wanted = { remedy: 'nodes' } as const;
   const changes = new WhatIf(analysis, analysis.clusters[0], options).changes(wanted);
   assert.ok(changes.ok);
   return deployed.map(({ path, text }) => ({
@@ -32,6 +39,9 @@ function withFirstOrder(): InputFile[] {
     text: changes.result.find((change) => change.path === path)?.after ?? text,
   }));
 }
+
+const dateIn = (text = '') => /(?:by \d+|before) \w+ \d{4}/.exec(text)?.[0];
+const job = { path: 'topology.yaml', language: 'en' } as const;
 
 function said(files: readonly InputFile[], option: string) {
   const analysis = analyse(files, options);
@@ -49,7 +59,6 @@ function said(files: readonly InputFile[], option: string) {
     }),
   );
   const partOf = (pattern: RegExp) => textOf(pattern.exec(page ?? '')?.[0] ?? '');
-  const dateIn = (text: string) => /(?:by \d+|before) \w+ \d{4}/.exec(text)?.[0];
   const costIn = (text: string) => /\+[\d,]+/.exec(text)?.[0];
   const heading = partOf(/<div id="a-status".*?<div id="a-figures"/s);
   return {
@@ -69,6 +78,38 @@ describe('one date and one cost for an option', () => {
         assert.ok(costs[0]);
         assert.equal(costs[1], costs[0]);
       });
+
+  for (const isWritten of [false, true])
+    it(`holds outside Capacity, ${isWritten ? 'after' : 'before'} the first order is written into the files`, () => {
+      const files = isWritten ? withFirstOrder() : deployed;
+      const analysis = analyse(files, options);
+      const lens = toEnd(verdict(analysis, { ...job, cluster: 0 }));
+      const { row, orders }: ClusterOverview = JSON.parse(toEnd(overviewRows(analysis, job))[0] ?? '');
+      const answer = size(files, options);
+      assert.ok(answer.ok);
+      const headlines = [
+        lens?.titles[0],
+        lens?.headline,
+        row.outcome.headline,
+        answer.result.outcome.headline,
+      ];
+      assert.deepEqual(headlines.map(dateIn), Array(4).fill('before June 2027'));
+      const orderBy = orders[0]?.orderBy ?? '';
+      assert.match(orderBy, /^2027-06/);
+      // The sample's delivery takes 6 weeks.
+      assert.equal(row.enoughUntil, addDays(orderBy, 42));
+    });
+
+  it('titles a quick fix with the order that it writes, which is half of the 6 TiKV', () => {
+    const analysis = analyse(deployed, options);
+    assert.ok(analysis.clusters[0]);
+    const orders = toEnd(remedies(analysis, { ...job, cluster: clusterId(analysis.clusters[0]) }));
+    const order = orders.find(({ kind }) => kind === 'nodes');
+    assert.equal(order?.title, 'Add 3 TiKV as the first order');
+    // Six TiKV cost 4,354 USD a month.
+    assert.equal(remedyCost(order, 'USD', 'en'), '+2,177 USD a month');
+    assert.equal(withFirstOrder()[0]?.text.match(/- host: new-tikv/g)?.length, 3);
+  });
 
   for (const [days, text] of [
     [0, 'now'],

@@ -133,8 +133,8 @@ describe('the purchase plan in the tab Capacity', () => {
   });
 
   it('adds only the nodes of the first order to the file', () => {
-    assert.match(tab(), /horizon&quot;:24,&quot;order&quot;:&quot;first[^>]*>Add 3 TiKV to the file/);
-    const wanted = { remedy: 'nodes', horizon: 24, order: 'first' } as const;
+    assert.match(tab(), /horizon&quot;:24[^>]*>Add 3 TiKV to the file/);
+    const wanted = { remedy: 'nodes', horizon: 24 } as const;
     const changes = planned.trial.changes(wanted);
     const after = changes.ok ? changes.result.find(({ path }) => path === 'topology.yaml')?.after : '';
     assert.equal(after?.match(/server\.labels/g)?.length, 6 + 3);

@@ -15,7 +15,7 @@ import { controlFor } from '../../generate/what-if/control-for';
 import { changedControlValues, withControlValue } from '../../generate/what-if/rewrite';
 import { dumpedKeys, withoutDumps } from '../../generate/what-if/without-dumps';
 import type { Proposal } from '../../workspace/proposal/proposal';
-import type { TriedRemedy } from './remedy-search';
+import type { FirstOrder } from './first-order';
 
 const valueTitle = tr('{label}: {value}');
 
@@ -75,7 +75,7 @@ export class Proposer {
    * Returns the proposal with all parts. If a dump would override one of them, its `today` loses the dumps too, so that
    * the two differ only in those parts. Fails if a value cannot be written.
    */
-  *proposing(wanted: Wanted, remedy: TriedRemedy | undefined): Steps<Result<ProposalWithParts>> {
+  *proposing(wanted: Wanted, remedy: FirstOrder | undefined): Steps<Result<ProposalWithParts>> {
     const { language, lastSteps } = this;
     const { edits = [] } = wanted;
     const values = remedy ? [] : changedControlValues(this.withoutDumps(), wanted);
@@ -94,7 +94,7 @@ export class Proposer {
       return start.ok ? withEdit(start.result, edit, language) : start;
     };
     const parts: ProposalPart[] = remedy
-      ? [{ key: 'remedy', title: localized(() => remedy.remedy.title) }]
+      ? [{ key: 'remedy', title: localized(() => remedy.order.title) }]
       : [];
     for (const [key, value] of values) {
       const control = controlFor(this.withoutDumps(), key);

@@ -34,7 +34,11 @@ export function setsHardware({ disk, memory, remedy }: Wanted): boolean {
  * Returns `wanted` with edits in the place of its sizes or its remedy. They come last, because the user's own edits may name
  * the old machines.
  */
-export function asReplacement(wanted: Wanted, remedy: Remedy | undefined, { instances }: Cluster): Wanted {
+export function asReplacement(
+  wanted: Wanted,
+  remedy: Pick<Remedy, 'changes'> | undefined,
+  { instances }: Cluster,
+): Wanted {
   const { disk, memory, remedy: _, edits = [], ...others } = wanted;
   const changes =
     remedy?.changes ??

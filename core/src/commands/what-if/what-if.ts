@@ -35,13 +35,12 @@ import {
 import { unanswerable } from '../../workspace/unanswerable';
 import type { Workspace } from '../../workspace/workspace';
 import { editedControls } from './edited-controls';
-import { withFirstOrder } from './first-order';
+import { type FirstOrder, firstOrderIn, type WrittenOrder } from './first-order';
 import { type CapacityHeadline, filesHeadline, triedHeadline } from './headline';
 import { addressNotes, removalNotes } from './machine-notes';
 import { type ProposalWithParts, Proposer, withAllParts } from './proposing';
 import { type ProspectOptions, type Prospects, prospectsOf } from './prospects';
 import { noRemedies, type Remedies, remediesOf } from './remedies';
-import type { TriedRemedy } from './remedy-search';
 import { asReplacement, inPlaceNote, setsHardware } from './replacement';
 import { savingOf } from './saving';
 
@@ -50,11 +49,7 @@ const fragmentProblem = tr(
 );
 
 /** The wanted values. `horizon` has the months for which a wanted remedy must last, if they are not the plan's. */
-export type WantedFor = Wanted & {
-  readonly horizon?: number;
-  /** Set to leave out what the remedy orders later. */
-  readonly order?: 'first';
-};
+export type WantedFor = Wanted & { readonly horizon?: number };
 
 export interface WhatIfResult {
   /** False if every wanted value equals the present one. `after` is then equal to `before`. */
@@ -133,9 +128,9 @@ export class WhatIf {
     if (!resized?.ok || resized.result.inPlace === undefined) return undefined;
     const remedy = yield* this.chosenRemedy(wanted);
     // The edit `replace` takes no speed of a disk, and only one type.
-    if (remedy?.remedy.changes.some(({ key, value }) => key.includes('.disks.') || `${value}`.includes(',')))
+    if (remedy?.order.changes.some(({ key, value }) => key.includes('.disks.') || `${value}`.includes(',')))
       return undefined;
-    const replacement = asReplacement(wanted, remedy?.remedy, this.proposer.withoutDumps().cluster);
+    const replacement = asReplacement(wanted, remedy?.order, this.proposer.withoutDumps().cluster);
     const listed = yield* this.listing(replacement);
     const made = listed.ok ? withAllParts(listed.result) : listed;
     if (!made.ok) return undefined;
@@ -159,6 +154,16 @@ export class WhatIf {
       ));
     this.remedyCache.set(horizon, remedies);
     return remedies;
+  }
+
+  /** Returns what each remedy would write into the files. */
+  *findingFirstOrders(): Steps<WrittenOrder[]> {
+    const orders: WrittenOrder[] = [];
+    for (const tried of (yield* this.remedying()).tried) {
+      orders.push(firstOrderIn(tried, this.options.language).order);
+      yield;
+    }
+    return orders;
   }
 
   /** Returns the saving of the files, or null if their cluster is not too large. */
@@ -240,9 +245,9 @@ export class WhatIf {
   }
 
   /** Returns undefined for a remedy that the files no longer need, as after *Apply*. */
-  private *chosenRemedy({ remedy: kind, horizon, order }: WantedFor): Steps<TriedRemedy | undefined> {
+  private *chosenRemedy({ remedy: kind, horizon }: WantedFor): Steps<FirstOrder | undefined> {
     const tried = kind && (yield* this.remedying(horizon)).tried.find(({ remedy }) => remedy.kind === kind);
-    return tried && order ? { ...tried, proposal: firstOrderIn(tried) } : tried;
+    return tried && firstOrderIn(tried, this.options.language);
   }
 
   private *proposing(wanted: Wanted): Steps<Result<Proposal>> {
@@ -256,8 +261,6 @@ interface WhatIfFinding {
   readonly code: string;
   readonly message: string;
 }
-
-const firstOrderIn = remembered(withFirstOrder);
 
 const budgetsIn = remembered(({ cluster, plan }: Proposal) =>
   mergedBudgets(budgetsOf(describeCluster(cluster, plan), 0)),

@@ -21,8 +21,10 @@ const messages = {
   unpriced: tr('price unknown'),
 };
 
+type Priced = Pick<Remedy, 'costOnce' | 'costPerMonth' | 'temporary' | 'purchases'>;
+
 /** Returns the added costs of a remedy that are not zero. A one-time price is apart from a monthly one. */
-function costsOf({ costOnce, costPerMonth, temporary }: Remedy): (readonly [number, Template])[] {
+function costsOf({ costOnce, costPerMonth, temporary }: Priced): (readonly [number, Template])[] {
   // Nodes that are given back cost only for their days.
   const monthly = costPerMonth && Math.round(100 * (costPerMonth - (temporary?.costPerMonth ?? 0))) / 100;
   const costs = [
@@ -34,7 +36,7 @@ function costsOf({ costOnce, costPerMonth, temporary }: Remedy): (readonly [numb
 }
 
 /** Returns the added cost of a remedy, such as `+480 USD a month`. */
-export function remedyCost(remedy: Remedy, currency: string, language: Language): string {
+export function remedyCost(remedy: Priced, currency: string, language: Language): string {
   const format = formatIn(language);
   const amounts = costsOf(remedy).map(([cost, template]) =>
     format(template, { cost: (cost < 0 ? '−' : '+') + printNumber(Math.abs(cost)), currency }),
@@ -67,7 +69,7 @@ export function remedyFigure(remedy: Remedy, currency = 'USD'): KeyFigure | unde
 }
 
 /** Returns true if any of the remedies has a price, so that a column of costs says something. */
-export function arePriced(remedies: readonly Remedy[]): boolean {
+export function arePriced(remedies: readonly Priced[]): boolean {
   return remedies.some(({ costPerMonth, costOnce }) => (costOnce ?? costPerMonth) !== null);
 }
 

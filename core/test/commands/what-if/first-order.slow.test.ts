@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { boughtIn } from '#core/answers/size/prices/purchases';
+import { sum } from '#core/base/collections/sum';
 import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';
 import { priceTag } from '#core/commands/compare/price-tag';
@@ -27,12 +28,19 @@ describe('the first order of an option', () => {
       const mixed = remedies.find(({ kind }) => kind === 'machines');
       assert.ok(mixed && firstPurchasesOf(mixed).length < mixed.purchases.length);
       for (const remedy of remedies) {
-        const wanted = { remedy: remedy.kind, horizon: 24, order: 'first' } as const;
+        const wanted = { remedy: remedy.kind };
         const listed = toEnd(trial.listing(wanted));
         assert.ok(listed.ok);
         const { ids, upgrades } = boughtIn(listed.result.proposal);
         const due = firstPurchasesOf(remedy).reduce((total, { count }) => total + count, 0);
         assert.equal(ids.size + upgrades.length, due, remedy.title);
+        // The quick fix and the chip of the proposal name the new nodes that are written, and no others.
+        const order = toEnd(trial.findingFirstOrders()).find(({ kind }) => kind === remedy.kind);
+        const named = [...(order?.title ?? '').matchAll(/(?:add|and|,) (\d+) Ti/gi)].map(([, n]) =>
+          Number(n),
+        );
+        assert.equal(sum(named), ids.size, order?.title);
+        assert.equal(listed.result.parts.map(({ title }) => render(title, 'en')).join(), order?.title);
       }
     });
 });

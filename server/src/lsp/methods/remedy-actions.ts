@@ -22,7 +22,7 @@ export interface RemedyReference {
 }
 
 /**
- * Returns the remedies to offer at a range, each with a title that has its cost and its date. The range must touch a
+ * Returns the remedies to offer at a range, each titled with what it writes and what that costs. The range must touch a
  * finding on capacity, or the key of a section whose lenses show a problem.
  */
 export async function remediesAt(

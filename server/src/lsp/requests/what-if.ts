@@ -151,9 +151,8 @@ export function validateWhatIf(
   const remedy = remedyKinds.find((kind) => kind === values.remedy);
   const horizon = Number(values.horizon);
   const period = Number.isInteger(horizon) && horizon >= 0 && horizon <= maxHorizonMonths && { horizon };
-  const ofRemedy = { ...period, ...(values.order === 'first' && { order: 'first' as const }) };
-  if (remedy !== undefined && Object.keys(values).length === 1 + Object.keys(ofRemedy).length)
-    return { cluster, wanted: { remedy, ...ofRemedy, ...withEdits } };
+  if (remedy !== undefined && Object.keys(values).length === (period ? 2 : 1))
+    return { cluster, wanted: { remedy, ...period, ...withEdits } };
   const wanted: Record<string, number> = {};
   for (const [name, rawValue] of Object.entries(values)) {
     if (!whatIfKeys.some((key) => key === name))

@@ -39,11 +39,7 @@ describe('language server: What if', () => {
     });
 
   const rows: readonly [wanted: object, expected: RegExp][] = [
-    // The disks are 55 % full, and pass the 65 % that a repair allows within the year.
-    [
-      {},
-      /^▲ Lower the caches .* add 3 TiKV (?:by \d+|before) \w+ \d{4}.*Data before compression 2 TB.*TiKV − 6 \+.*Try an option/,
-    ],
+    [{}, /Data before compression 2 TB.*TiKV − 6 \+.*Try an option/],
     // A store holds about 2.76 TB / 9, and a disk that it shares with TiDB also has 130 GB of temporary files.
     [
       { tikv: 9 },
@@ -114,14 +110,21 @@ describe('language server: What if', () => {
     assert.match(requestIn(html), /add 6 TiKV.* in 2 years.*grows by 60 %/);
   });
 
-  it('sends the headline of a shortage only once it names the recommended option', async () => {
+  it('sends the headline of a shortage only with the plan, which names the recommended option', async () => {
     const { uri } = open();
     const hasHeadline = async (params: object) => {
       const answer = await client.request<WhatIfAnswer>('regionwise/whatIf', { uri, ...params });
       return 'html' in answer && answer.html.includes('data-part="status"');
     };
     assert.equal(await hasHeadline({ wanted: {}, stage: 'verdict' }), false);
-    assert.equal(await hasHeadline({ wanted: {} }), true);
+    assert.equal(await hasHeadline({ wanted: {} }), false);
+    const plan = await client.request<{ html: string }>('regionwise/whatIf', {
+      uri,
+      wanted: {},
+      stage: 'plan',
+    });
+    // The disks are 55 % full, and pass the 65 % that a repair allows within the year.
+    assert.match(textOf(plan.html), /^▲ Lower the caches .* add 3 TiKV (?:by \d+|before) \w+ \d{4}/);
     assert.equal(await hasHeadline({ wanted: { tikv: 9 }, stage: 'verdict' }), true);
   });
 

@@ -180,6 +180,6 @@ function writeButton({ size, option, months }: PurchasePlan, view: View): Markup
     option === 'nodes' && first.length > 0
       ? format(messages.add, { nodes })
       : format(first.length < remedy.purchases.length ? messages.writeFirst : messages.write);
-  const wanted = { remedy: remedy.kind, horizon: months, order: 'first' };
+  const wanted = { remedy: remedy.kind, horizon: months };
   return actionButton({ kind: 'what-if', wanted }, label, view);
 }
