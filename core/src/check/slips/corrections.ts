@@ -220,7 +220,7 @@ function shift(
         : [];
     }),
     shift: {
-      joinsOthers: nearest !== lines[index - 1],
+      joinsOthers: isInItem || nearest !== lines[index - 1],
       isNested: !isItem(line) && /: *(?:#.*)?$/.test(line.text),
     },
   };

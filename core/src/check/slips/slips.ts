@@ -86,14 +86,7 @@ function slipsIn(file: AnalysedFile, workspace: Workspace, today: string | undef
     if (finding.at.block.path !== path || !state.keys.has(key)) continue;
     const index = countBefore(lines, ({ from }) => from <= absolute(finding.at).from) - 1;
     const corrections = correctionsNear(block, lines, index);
-    // A key without a value just above the symptom shows where the line was meant to be.
-    const fillsKeyAbove = ({ at, shift }: Correction) =>
-      shift?.joinsOthers === false && at.from === absolute(finding.at).from;
-    const candidates = [
-      ...corrections.filter(fillsKeyAbove),
-      ...ownFixOf(finding, state),
-      ...corrections.filter((one) => !fillsKeyAbove(one)),
-    ].slice(0, trialsLeft);
+    const candidates = inOrder(finding, ownFixOf(finding, state), corrections).slice(0, trialsLeft);
     trialsLeft -= Math.max(1, candidates.length);
     const best = bestOf(candidates, key, state, tryMore);
     if (best === undefined) continue;
@@ -104,6 +97,24 @@ function slipsIn(file: AnalysedFile, workspace: Workspace, today: string | undef
     [state, made] = [best.after, [...made, ...best.candidate.edits]];
   }
   return slips;
+}
+
+/** Returns the candidates for a symptom, the likeliest first. Among equally good ones, the first wins. */
+function inOrder(
+  { at, code }: Finding,
+  own: readonly Candidate[],
+  corrections: readonly Correction[],
+): Candidate[] {
+  // A key without a value just above the symptom shows where the line was meant to be.
+  const fillsKeyAbove = (one: Correction) =>
+    one.shift?.joinsOthers === false && one.at.from === absolute(at).from;
+  const [first, others] = [
+    corrections.filter(fillsKeyAbove),
+    corrections.filter((one) => !fillsKeyAbove(one)),
+  ];
+  // Many fields of a manifest are valid on several levels, so a move would leave the line that has slipped where it is.
+  const isMove = code.startsWith('operator/') && own.some(({ edits }) => edits.length > 1);
+  return isMove ? [...first, ...others, ...own] : [...first, ...own, ...others];
 }
 
 /** Returns the first fix of a symptom, if that may undo a slip. */

@@ -168,20 +168,23 @@ export interface Outcome {
   readonly findings: readonly Found[];
 }
 
-/** Judges the findings that the slip adds to the `known` codes of the healthy files. */
-export function outcomeOf(healthy: Files, path: string, slip: Slip, known: readonly string[]): Outcome {
-  const added = (files: Files) => findingsOf(files).filter(({ code }) => !known.includes(code));
+/** Judges the findings that the slip adds to the `known` ones of the healthy files. */
+export function outcomeOf(healthy: Files, path: string, slip: Slip, known: readonly Found[]): Outcome {
+  const isKnown = ({ code, range }: Found) =>
+    known.some((one) => one.code === code && one.range.start.line === range.start.line);
+  // A fix may move lines, so the findings after it are only counted.
+  const looksHealthy = (files: Files) => findingsOf(files).length <= known.length;
   const files = { ...healthy, [path]: slip.text };
   const isRestored = (edited: Files) =>
     Object.keys(edited).every(
       (name) =>
         edited[name] === healthy[name] || meaningOf(edited[name] ?? '') === meaningOf(healthy[name] ?? ''),
     );
-  const findings = added(files);
+  const findings = findingsOf(files).filter((one) => !isKnown(one));
   const mark = findings.find((one) => one.path === path && one.range.start.line === slip.line);
   const hidingFix = findings
     .flatMap(({ fixes }) => fixes.slice(0, 1))
-    .find((fix) => !isRestored(fixed(files, fix)) && added(fixed(files, fix)).length === 0)?.title;
+    .find((fix) => !isRestored(fixed(files, fix)) && looksHealthy(fixed(files, fix)))?.title;
   const [fix] = mark?.fixes ?? [];
   if (fix) return { result: isRestored(fixed(files, fix)) ? 'mended' : 'other fix', hidingFix, findings };
   return {

@@ -21,7 +21,7 @@ const outcomes = once(() => {
   const step = Math.max(1, Math.round(100 / runs(100).numRuns));
   let count = fc.readConfigureGlobal().seed ?? 0;
   return clusters.flatMap((files) => {
-    const known = findingsOf(files).map(({ code }) => code);
+    const known = findingsOf(files);
     return Object.entries(files).flatMap(([path, text]) =>
       slipsIn(text, () => count++ % step === 0).map((slip) => ({
         ...outcomeOf(files, path, slip, known),

@@ -27,6 +27,11 @@ spec:
               team: shop # who pays
 `;
 
+const monitored = zones.replace(
+  'grafana_servers:\n  - host: 10.1.1.9',
+  'grafana_servers:\n  - host: 10.1.1.8\n    port: 3000',
+);
+
 const labels = 'server.labels: { zone: z2, host: h4 }';
 const affinity = /^ {4}affinity:\n((?: {6}.*\n)+)/m;
 
@@ -65,6 +70,9 @@ const rows: readonly (readonly [string, readonly (readonly [string | RegExp, str
     [blocks, [['  port: 20160\n  config:\n', '  config:\n    port: 20160\n']], '    port', 'beside “host”'],
     [manifest, [['namespace: db', 'namespaces: db']], 'namespaces', '“namespace”'],
     [manifest, [['limits: { cpu', 'limits: { cup']], 'cup', '“cpu”'],
+    [manifest, [['RollingUpdate', 'rollingUpdate']], 'rollingUpdate', '“RollingUpdate”'],
+    [manifest, [['    tolerations:', '  tolerations:']], 'tolerations', 'belongs below “tikv”'],
+    [monitored, [['  - host: 10.1.1.8', '    - host: 10.1.1.8']], '10.1.1.8', 'indented too far'],
     [manifest, [['NoSchedule', 'noSchedule']], 'noSchedule', '“NoSchedule”'],
     [
       manifest,

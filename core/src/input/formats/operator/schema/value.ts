@@ -27,12 +27,7 @@ export interface SchemaContext {
   readonly parent?: SchemaContext;
 }
 
-const misspeltValue = tr(
-  '{key} is “{text}”, which Kubernetes refuses once TiDB Operator passes it on. Did you mean “{nearest}”?',
-);
-
-/** Matches the fields whose values TiDB Operator reads itself. Rules say what it does with a wrong one. */
-const hasOwnRule = /(?:UpdateStrategy|podManagementPolicy)$/;
+const misspeltValue = tr('{key} is “{text}”, which is not one of its values. Did you mean “{nearest}”?');
 
 const regExpCache = new Map<string, RegExp>();
 /** The start of the pattern that the schemas use for a Kubernetes quantity, such as `100Gi`. */
@@ -55,7 +50,7 @@ export function checkValue({ schema, path }: SchemaContext, scalar: ScalarNode):
   const known = knownValues.get(path.slice(path.lastIndexOf('.') + 1)) ?? [];
   const meant =
     schema.enum || known.includes(text) ? undefined : known.find((word) => isNearMatch(text, word));
-  if (meant !== undefined && !hasOwnRule.test(path)) {
+  if (meant !== undefined) {
     const args = { key, text, nearest: meant };
     const finding = manifestError('operator/unsupported-value', scalar, misspeltValue, args, path, [
       fixTo(scalar, meant),
