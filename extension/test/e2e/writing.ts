@@ -84,10 +84,7 @@ export async function testWriting(workbench: Workbench, editor: Editor, tally: T
     writeFileSync(path, twoStoreTopology);
     writeFileSync(typosPath, topologyWithTypos);
     writeFileSync(blanksPath, blanks);
-    writeFileSync(
-      slipsPath,
-      typedSlips.reduce((text, [right, wrong]) => text.replace(right, wrong), threeZones),
-    );
+    writeFileSync(slipsPath, '');
     await workbench.closeAll();
     await workbench.openFile('growing.yaml');
     await workbench.goTo(lastLine, 1);
@@ -154,9 +151,18 @@ export async function testWriting(workbench: Workbench, editor: Editor, tally: T
     assert.match(readFileSync(blanksPath, 'utf8'), /\n {4}replication\.location-labels: \[zone, host\]\n/);
   });
 
-  await tally.step('each slip is marked where it was typed, and its fix mends it', async () => {
+  await tally.step('in a topology that is typed from nothing, each slip is marked and mended', async () => {
     await workbench.closeAll();
     await workbench.openFile('three-slips.yaml');
+    const typed = typedSlips.reduce((text, [right, wrong]) => text.replace(right, wrong), threeZones);
+    await workbench.focusEditor();
+    const { keyboard } = workbench.page;
+    for (const line of typed.trimEnd().split('\n')) {
+      await keyboard.type(line, { delay: 20 });
+      // Escape closes the list of suggestions. The next line then replaces the indentation that the editor has added.
+      for (const key of ['Escape', 'Enter', 'Shift+Home']) await keyboard.press(key);
+    }
+    await keyboard.press('Delete');
     await workbench.problems('is not indented far enough');
     await workbench.screenshot('slips');
     for (const [, , line, column, title] of typedSlips) {
