@@ -70,7 +70,7 @@ pd_servers: [{ host: 10.0.9.1 }, { host: 10.0.9.2 }, { host: 10.0.9.3 }]
 tidb_servers: [{ host: 10.0.8.1 }, { host: 10.0.8.2 }]
 tikv_servers:
 ${stores.join('')}`;
-  const plan = `objectives: { repair: in-place }\nhardware: { tikv: { disk: 1 TB } }\nobserved: { regions: ${machines.length * 1000}, storeUsed: ${full * 10} GB }\n`;
+  const plan = `objectives: { repair: in-place }\nhardware: { tikv: { disk: 1 TB } }\nobserved: { regions: ${machines.length * 1000}, storeUsed: ${full * 10} GB, otherFiles: 0 }\n`;
   return [
     { path: 'topology.yaml', text },
     { path: 'topology.plan.yaml', text: plan },

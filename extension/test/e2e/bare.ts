@@ -20,7 +20,7 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
     await workbench.closeAll();
     await workbench.openFile('bare/mine.yaml');
     await workbench.lenses(/Serves\sabout\s9,000\sQPS\s\(assumed\)/);
-    await workbench.lenses(/Room\sfor\s3.5\sTB\son\sdisk\s\(assumed\).*64\sGB\sof\smemory\sadvised/);
+    await workbench.lenses(/Room\sfor\s3.3\sTB\son\sdisk\s\(assumed\).*64\sGB\sof\smemory\sadvised/);
     await page.locator('.codelens-decoration a[title*="if each disk has 1.5 TB"]').first().waitFor();
   });
 
@@ -28,11 +28,11 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
     const box = page.locator('.quick-input-widget', { hasText: 'How large is the data disk' });
     await workbench.clickUntil(page.locator('.codelens-decoration a', { hasText: 'Room' }), box);
     await box.locator('input[type=text]').fill('3.84 TB');
-    await box.getByText(/Room for 9.1 TB on disk/).waitFor();
+    await box.getByText(/Room for 8.5 TB on disk/).waitFor();
     await workbench.screenshot('bare-question');
     await page.keyboard.press('Enter');
-    // Each of the three stores has a whole replica: 3 × 3.84 TB × 79 %.
-    await page.locator('.codelens-decoration a[title^="With 3 replicas, 9.1 TB on disk"]').first().waitFor();
+    // Each of the three stores has a whole replica: 3 × 3.84 TB × 74 %.
+    await page.locator('.codelens-decoration a[title^="With 3 replicas, 8.5 TB on disk"]').first().waitFor();
     assert.match(readFileSync(join(folder, 'mine.plan.yaml'), 'utf8'), /disk: 3.84 TB/);
     await workbench.runCommand('Notifications: Clear All Notifications');
   });
@@ -52,7 +52,7 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
     await tab.click();
     await workbench
       .webview()
-      .locator('.capacity [data-part=status]', { hasText: /room\sfor\s9.1\sTB\son\sdisk/ })
+      .locator('.capacity [data-part=status]', { hasText: /room\sfor\s8.5\sTB\son\sdisk/ })
       .waitFor();
     await workbench.screenshot('bare-capacity');
   });
@@ -95,7 +95,7 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
         await workbench.closeAll();
         await verdict.waitFor({ state: 'hidden' });
         await workbench.openFile(`bare/${file}`);
-        await verdict.getByText(/mine . Survives.*machine.* · Room for 9.1 TB on disk/).waitFor();
+        await verdict.getByText(/mine . Survives.*machine.* · Room for 8.5 TB on disk/).waitFor();
       }
       await workbench.clickUntil(verdict, workbench.webview().locator('.panel.open[id$="-overview"] .tiles'));
       await workbench.screenshot('bare-status');

@@ -42,7 +42,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.setSideBar('hidden');
     await workbench.lenses(quoted('✕ Zone loss destroys data'));
     await workbench.lenses(quoted('Serves about 18,000 QPS (assumed)'));
-    await workbench.lenses(quoted('Room for 9.4 TB on disk (assumed)'));
+    await workbench.lenses(quoted('Room for 8.8 TB on disk (assumed)'));
     await workbench.clickUntil(lens('Report'), verdict(/✕/));
     await workbench.screenshot('tutorial-overview');
   });
@@ -56,7 +56,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.lenses(quoted('64 GB of memory advised'));
     await drawnHint(workbench, '✓ data now survives a lost zone');
     await workbench.goTo(topology.split('\n').indexOf('tikv_servers:') + 1, 3);
-    await workbench.hover(/7.1\sTB.*9.4\sTB.*10.6\sTB/s);
+    await workbench.hover(/6.6\sTB.*8.8\sTB.*9.9\sTB/s);
     await workbench.screenshot('tutorial-limits');
     await page.keyboard.press('Escape');
     assert.equal(existsSync(planPath), false);

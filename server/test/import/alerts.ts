@@ -38,13 +38,13 @@ function scaleOut(start: number): Course {
     node < 6 ? 0.63 - 0.21 * done(hour - 3) : hour < start ? undefined : 0.01 + 0.42 * done(hour);
 }
 
-// The limits are 79 % × 5/6 + 1 % = 66.8 % of the disks, 80 % × 2/3 of TiDB's cores, and for reads 80 % × 5/6 of TiKV's.
+// The limits are 74 % × 5/6 + 6 % = 67.7 % of the disks, 80 % × 2/3 of TiDB's cores, and for reads 80 % × 5/6 of TiKV's.
 const stories: [title: string, story: Story, fired: string[]][] = [
-  ['disks above the limit', { ...hours(2), fill: steady(0.68) }, ['DiskLimit']],
-  // After 132 hours and 60 more days, 60 % become 67.9 % and 65.9 %.
+  ['disks above the limit', { ...hours(2), fill: steady(0.69) }, ['DiskLimit']],
+  // After 132 hours and 60 more days, 61 % become 68.9 %, and 60 % become 65.9 %.
   [
     'growth that reaches the limit',
-    { ...hours(132), fill: ofSix((hour) => 0.6 + (0.0012 * hour) / 24) },
+    { ...hours(132), fill: ofSix((hour) => 0.61 + (0.0012 * hour) / 24) },
     ['DiskLimitSoon'],
   ],
   [

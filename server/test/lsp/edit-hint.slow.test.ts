@@ -22,8 +22,8 @@ spec:
   tikv: { baseImage: pingcap/tikv, replicas: 3, requests: { storage: 2Ti }, config: {} }
   tidb: { baseImage: pingcap/tidb, replicas: 2, config: {} }
 `;
-// Three disks may fill to 79 %.
-const halved = '▲ room 4.7 → 2.3 TiB on disk';
+// Three disks may fill to 74 %.
+const halved = '▲ room 4.4 → 2.2 TiB on disk';
 const range = { start: { line: 0, character: 0 }, end: { line: 99, character: 0 } };
 
 describe('the hint on the last edited line', () => {

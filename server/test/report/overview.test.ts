@@ -16,7 +16,7 @@ const hosts = [1, 2, 3].flatMap((zone) =>
 const hardware = `hardware: { default: { cpu: 32, memory: 256 GiB, disk: 2 TB } }\nhosts: { ${hosts.join(', ')} }\n`;
 const prices = 'prices: { node: 1000 USD/month }\n';
 const planOf = (workload: string, rest = '') => `workload: { ${workload} }\n${hardware}${rest}`;
-const growing = 'data: 7 TB, qps: 5k, growth: 50 %/year';
+const growing = 'data: 6.5 TB, qps: 5k, growth: 50 %/year';
 const small = 'data: 100 GB, qps: 1k, growth: 0';
 
 const filesOf = (plan: string, text = topology) => [
@@ -147,7 +147,7 @@ describe('the purchase request', () => {
     [
       'an order',
       planOf(growing, prices),
-      /\| \*\*by day \d+\*\* \| 3 × TiKV node with 32 cores, 256 GiB and 2 TB: 1 in z1, 1 in z2 and 1 in z3 \| \+3,000 \|.*from 16,000 USD today to 19,000 in 1 year.*## Why.*7 TB.*## Alternatives/s,
+      /\| \*\*by day \d+\*\* \| 3 × TiKV node with 32 cores, 256 GiB and 2 TB: 1 in z1, 1 in z2 and 1 in z3 \| \+3,000 \|.*from 16,000 USD today to 19,000 in 1 year.*## Why.*6\.5 TB.*## Alternatives/s,
     ],
     ['no price', planOf(growing), /1 in z3 \|\n.*The cost is unknown/s],
     ['a disk speed', planOf('data: 7 TB, qps: 60k, growth: 0'), /Each TiKV disk needs [^`\n]* IOPS\./],
@@ -172,7 +172,7 @@ describe('the purchase request', () => {
     });
 
   it('names the price that the files have after the order, and the later orders in a table', () => {
-    const plan = planOf('data: 9.5 TB, qps: 5k, growth: 50 %/year', prices);
+    const plan = planOf('data: 8.9 TB, qps: 5k, growth: 50 %/year', prices);
     const before = sized(plan);
     assert.match(before.outcome.headline, /^Add 3 TiKV now, for more disk space\. You need 6 more later/);
     assert.equal(

@@ -205,7 +205,8 @@ describe('the drawing', () => {
     const limits = [three, withSetting(three, 'schedule.low-space-ratio: 0.9')].map(
       (text) => /class="cards[^>]* data-limit="(\d+)"/.exec(reportPage(reportData(text, { plan })))?.[1],
     );
-    assert.deepEqual(limits, ['80', '90']);
+    // ext4 reserves five points of low-space-ratio.
+    assert.deepEqual(limits, ['75', '85']);
   });
 
   it('fills a bar by the per cent, and never draws a little data as empty', () => {
@@ -257,8 +258,8 @@ describe('the timeline', () => {
         fills?.flatMap((fill) => (fill === null ? [] : Math.round(fill / 5) * 5)).slice(0, 5),
       ),
       [
-        [40, 15, 40, 15, 40],
-        [40, 15, 40, 15, 55],
+        [40, 20, 40, 20, 40],
+        [40, 20, 40, 20, 55],
       ],
     );
   });

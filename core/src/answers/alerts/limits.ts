@@ -14,6 +14,7 @@ import { usagesOf } from '../../model/capacity/limit/search';
 import { repairWayOf } from '../../model/capacity/losses/repair-way';
 import type { Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
+import { fileSystemShareOf } from '../../model/disks/account/file-system';
 import { instancesOf, machineOf } from '../../model/sizing/components';
 import { corePools, coresOf } from '../../model/sizing/core-pools';
 import { type Demand, demandOf } from '../../model/sizing/demand';
@@ -50,9 +51,6 @@ const risks = {
 const notes = {
   equalDisks: tr(
     'No file gives the size of TiKV’s disks, so the limit assumes that they are equal and of the recommended size.',
-  ),
-  available: tr(
-    'The disk alerts go by the available space, so they may fire before the date that `size` gives.',
   ),
   measure: tr(
     'This rule takes the mean of all disks, and counts reserved space as used, so it fires at {share}.',
@@ -94,16 +92,13 @@ export function diskAlertLimitOf(described: Description): Result<AlertLimit> {
   const placeholderOn = (bytes: number) => (hasPlaceholders ? 0 : placeholderBytesOn(subject.cluster, bytes));
   const otherBytes = sum(room.allUp.map((one) => one.count * (one.otherBytes + placeholderOn(one.bytes))));
   const effect = room.found.usage.failure === undefined ? risks.full : risks.repair;
-  const unmeasured = fileSystemAssumptions(described).map((assumption) =>
-    paragraph([assumption, message(notes.available)]),
-  );
-  const share = rounded((room.usedBytes + otherBytes) / room.diskBytes);
+  const share = rounded((room.usedBytes + otherBytes) / room.diskBytes + fileSystemShareOf(subject));
   const measure = share === rounded(room.fill) ? [] : [message(notes.measure, { share: printShare(share) })];
   const result = {
     share,
     shown: room.fill,
     risk: paragraph([limitReason(equipped, room), message(effect), ...measure]),
-    assumptions: [...(guessed > 0 ? [message(notes.equalDisks)] : []), ...unmeasured],
+    assumptions: [...(guessed > 0 ? [message(notes.equalDisks)] : []), ...fileSystemAssumptions(described)],
   };
   return { ok: true, result };
 }

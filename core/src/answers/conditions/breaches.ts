@@ -277,7 +277,7 @@ function loadBreach(
   if (possiblyOverloadedRoles.length > 0)
     return details('unknown', 'overload', unknownLocationMessage(possiblyOverloadedRoles));
   if (mayBeOverloaded(described)) return details('unknown', 'unknown-cores', message(messages.cores), 0);
-  const isBusy = worst !== undefined && isBeyond(worst.at, busyShare);
+  const isBusy = worst !== undefined && (isBeyond(worst.at, busyShare) || worst.isLowOnSpace);
   return isBusy && worst.at >= (guessed?.amount ?? 0)
     ? details('warning', 'busy', overloadMessage(worst), worst.at)
     : guessed;

@@ -8,6 +8,7 @@ import type { StoreRefusal } from '../../engines/placement/filter/store-filter';
 import type { Operator } from '../../engines/placement/model/operator';
 import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';
+import { fileSystemShareOf } from '../../model/disks/account/file-system';
 import type { OperatorWhy, RefusalResult, StoreName } from '../../model/results/why-result';
 import { stepMessage } from './messages/operators';
 import { refusalMessage } from './messages/refusals';
@@ -25,7 +26,7 @@ export class Explainer {
 
   /** Returns why one of PD's filters excludes a store, with a sentence. */
   refusal({ code, figures }: StoreRefusal): Unrendered<RefusalResult> {
-    const sentence = refusalMessage(code, figures);
+    const sentence = refusalMessage(code, figures, fileSystemShareOf(this.described.demand.subject) > 0);
     return { code, sentence, figures };
   }
 

@@ -24,7 +24,7 @@ import { constraintsText, ruleName } from './messages/constraints';
 import { plainReasons } from './messages/reasons';
 import type { Circumstances } from './region-need';
 import { schedulerObstacles } from './scheduler-obstacles';
-import { isSlowWithOthers, meanRegionMib, storeStateOf } from './store-state';
+import { isSlowWithOthers, meanRegionMib, reservedBytesOf, storeStateOf } from './store-state';
 
 const messages = {
   rulesOff: tr(
@@ -238,11 +238,13 @@ function fullObstacle(explainer: Explainer, store: Store): readonly Unrendered<O
   const node = described.storeById.get(store.id)?.node;
   if (store.capacityBytes === 0 || !refusingStores(described).some(({ id }) => id === node?.id)) return [];
   const { reserveBytes, refusingAll } = diskLimitsOf(described, store.capacityBytes);
-  const refusesAll = 1 - store.availableBytes / store.capacityBytes >= refusingAll;
+  // The file system's assumed reserve proves no refusal.
+  const unusedBytes = store.availableBytes + reservedBytesOf(described, store);
+  const refusesAll = 1 - unusedBytes / store.capacityBytes >= refusingAll;
   const name = explainer.store(store.id);
   const sentence = message(refusesAll ? messages.fullForAll : messages.full, {
     store: name.address,
-    available: printBytes(store.availableBytes),
+    available: printBytes(unusedBytes),
     reserve: printBytes(reserveBytes),
   });
   return [{ code: refusesAll ? 'disk-full-for-all' : 'disk-full', store: name, sentence }];

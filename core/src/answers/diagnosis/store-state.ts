@@ -14,6 +14,9 @@ import {
   initialEvictSlowStoreState,
 } from '../../engines/placement/schedulers/evict-slow-store';
 import { downTimeMs, isDisconnected, isSlow, isUp, legacyState } from '../../engines/placement/store/state';
+import type { Description } from '../../model/description/describe';
+import { fileSystemShareOf } from '../../model/disks/account/file-system';
+import { storeDisks } from '../../model/disks/account/store-disks';
 import type { StoreState } from '../../model/results/simulation/store-result';
 
 /** Returns a store's state. A store that PD records as Up is Disconnected or Down if its last heartbeat is too old. */
@@ -79,4 +82,17 @@ function rulesThatMayLead(applied: readonly PdRule[]): readonly PdRule[] {
 export function meanRegionMib(stores: readonly Pick<Store, 'regionCount' | 'regionSizeMib'>[]): number {
   const regionCount = sum(stores.map(({ regionCount }) => regionCount));
   return regionCount === 0 ? 0 : sum(stores.map(({ regionSizeMib }) => regionSizeMib)) / regionCount;
+}
+
+/** Returns the bytes of a store's disk that PD misses only because the file system is assumed to reserve them. */
+export function reservedBytesOf(described: Description, store: Store): number {
+  const node = described.storeById.get(store.id)?.node;
+  const share = node?.role === 'tikv' ? fileSystemShareOf(described.demand.subject) : 0;
+  if (node === undefined || share === 0) return 0;
+  // A stated fill may reach into the assumed reserve.
+  const takenBytes = store.usedBytes + (storeDisks(described).get(node.id)?.otherBytes ?? 0);
+  return Math.min(
+    share * store.capacityBytes,
+    Math.max(0, store.capacityBytes - store.availableBytes - takenBytes),
+  );
 }

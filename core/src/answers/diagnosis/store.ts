@@ -31,7 +31,7 @@ import { schedulingObstacles } from './obstacles';
 import { type Diagnosis, obstaclePoints, point } from './points';
 import type { Circumstances } from './region-need';
 import { schedulersWhy } from './schedulers';
-import { mayLead, storeStateOf, usedShare } from './store-state';
+import { mayLead, reservedBytesOf, storeStateOf, usedShare } from './store-state';
 
 const messages = {
   matches: tr('may hold its peers'),
@@ -86,6 +86,7 @@ export function whyStore(
     ...withSentences(explained.takesRegions),
   ];
   const leaderRefusals = [...ruleRefusals, ...withSentences(explained.takesLeaders)];
+  const reservedBytes = reservedBytesOf(explainer.described, store);
   const why: Unrendered<StoreWhy> = {
     ...explainer.store(store.id),
     ...(!hasPdId && { isIdAssumed: true }),
@@ -94,6 +95,7 @@ export function whyStore(
     labels: store.labels.map(({ key, value }) => `${key}=${value}`),
     capacityBytes: store.capacityBytes,
     availableBytes: store.availableBytes,
+    ...(reservedBytes > 0 && { reservedBytes }),
     leaders: store.leaderCount,
     peers: store.regionCount,
     // These four fields list refusals, so an empty list means yes.
@@ -262,7 +264,10 @@ function scoresOf(explainer: Explainer): readonly StoreScores[] {
         regionScore,
         leaders: store.leaderCount,
         peers: store.regionCount,
-        usedShare: usedShare(store),
+        usedShare: usedShare({
+          ...store,
+          availableBytes: store.availableBytes + reservedBytesOf(explainer.described, store),
+        }),
         refusedBy: takesRegions.map(({ code }) => code),
       };
     })

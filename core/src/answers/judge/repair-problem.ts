@@ -89,7 +89,9 @@ function withRoomFor(described: Description, growth: number): Description {
   if (growth === 1) return described;
   return cached(grownClusters(described), growth, () => {
     const { view } = described;
-    const schedule = { ...view.config.schedule, lowSpaceRatio: diskLimitsOf(described).lowSpace / growth };
+    const { ratio, lowSpace } = diskLimitsOf(described);
+    // The file system's reserve does not grow.
+    const schedule = { ...view.config.schedule, lowSpaceRatio: ratio - lowSpace + lowSpace / growth };
     return { ...described, view: { ...view, config: { ...view.config, schedule } } };
   });
 }

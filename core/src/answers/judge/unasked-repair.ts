@@ -6,13 +6,13 @@
 import { type Message, message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
 import { toEnd } from '../../base/steps';
-import { printDuration, printShare } from '../../base/units/print';
+import { printDuration } from '../../base/units/print';
 import { keepsRepairRoom } from '../../input/formats/plan/plan';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { lacksNodesForLoad } from '../../model/capacity/judge';
 import { roomAfter } from '../../model/capacity/room-after';
 import type { Description } from '../../model/description/describe';
-import { diskLimitsOf } from '../../model/disks/account/limits';
+import { diskLimitsOf, printLowSpace } from '../../model/disks/account/limits';
 import { withoutGuessedDisks } from '../../model/disks/account/stated-disks';
 import { tooFullDisk } from '../../model/disks/fills';
 import { levelWord } from '../../model/results/names';
@@ -61,7 +61,7 @@ export function unaskedRepairOf(
   const args = {
     level: levelWord(key),
     time: printDuration(described.view.config.schedule.maxStoreDownMs),
-    limit: printShare(diskLimitsOf(described).lowSpace),
+    limit: printLowSpace(diskLimitsOf(described)),
   };
   const remedy = isEnoughIsolated(described, key, until) ? messages.isolation : messages.raise;
   return paragraph([messages.fills, remedy, messages.room].map((template) => message(template, args)));

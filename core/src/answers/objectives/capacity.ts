@@ -17,11 +17,19 @@ import { resourceNames } from '../../model/results/resource';
 import { componentNames, roleOf, scopeName } from '../../model/sizing/components';
 import type { ObjectiveJudgement } from './judgement';
 
+const afterFailure = tr('After a failure, {scope} needs {use} of its {resource}');
+
 const messages = {
   allUp: tr('{scope} needs {use} of its {resource} (limit {limit})'),
   failed: {
     ...tr('If {failure} fails, {scope} needs {use} of its {resource} (limit {limit})'),
-    short: tr('After a failure, {scope} needs {use} of its {resource}'),
+    short: afterFailure,
+  },
+  // The limit of the disks is the fill that leaves room for a repair, so the part that data may fill has another name.
+  diskAllUp: tr('{scope} needs {use} of its {resource} (data may fill {limit})'),
+  diskFailed: {
+    ...tr('If {failure} fails, {scope} needs {use} of its {resource} (data may fill {limit})'),
+    short: afterFailure,
   },
   later: tr('{sentence} in month {month}'),
   anyDomain: trAs('any one', 'one {level}'),
@@ -124,11 +132,12 @@ function shortfallMessage(
     limit: printShare(limit),
     resource: message(resourceNames[resource]),
   };
-  if (failure === undefined) return message(messages.allUp, args);
+  const isDisk = resource === 'disk-space';
+  if (failure === undefined) return message(isDisk ? messages.diskAllUp : messages.allUp, args);
 
   // The last key is the level whose failure the cluster must tolerate.
   const level = levelWord(placedFleetOf(described).tolerance.keys.at(-1) ?? 'host');
-  return message(messages.failed, {
+  return message(isDisk ? messages.diskFailed : messages.failed, {
     ...args,
     // An empty `failure` stands for any one domain of the level.
     failure: failure === '' ? message(messages.anyDomain, { level }) : partName(failure),

@@ -171,7 +171,7 @@ function measuredStateOf(ending: Ending, { unavailable, outage, load, repair }: 
     service: serviceOf(ending, judgedOutage?.what),
     tiflash: worstTiflashState(script.start, stage.periods),
     load: {
-      busy: busyPeaksOf(peaks),
+      busy: busyPeaksOf(peaks, script.start),
       possiblyOverloadedRoles: [],
     },
     repair: noRoom && { cause: 'no-room', component: noRoom.tiflash ? 'tiflash' : 'tikv' },

@@ -35,7 +35,7 @@ export function keptLogRemarks(ending: Ending, keptLog: WritesResult['keptLog'])
   if (keptLog === undefined) return [];
   const { store, bytes, fillsDisk } = keptLog;
   const storeIndex = ending.described.stores.findIndex(({ node }) => node.id === store);
-  const isNotable = fillsDisk || bytes >= notableShare * ending.stage.world.capacityOf(storeIndex);
+  const isNotable = fillsDisk || bytes >= notableShare * ending.stage.world.space.capacityOf(storeIndex);
   const fullMs = laterFullMs(ending);
   const listed = { rank: 'main' } as const;
   return [

@@ -19,7 +19,8 @@ import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import type { DescribedStore } from '../../model/description/stores';
 import { fillOf } from '../../model/disks/account/known-fill';
-import { diskOverloads } from '../../model/disks/fills';
+import { diskLimitsOf } from '../../model/disks/account/limits';
+import { diskOverloads, lowMark } from '../../model/disks/fills';
 import { busiestFirst, busyShare, loadName, type Overload } from '../../model/results/overload';
 import { resourceNames } from '../../model/results/resource';
 import type { LoadResult } from '../../model/results/results';
@@ -55,9 +56,16 @@ export function workLoadOf(ending: Ending, periods: readonly Period[]): LoadResu
   return withoutDuplicates(withStandings(start, peaksIn).map(({ at: _, ...peak }) => peak));
 }
 
-/** Returns the peaks that are at least busy, in the form of the judge. */
-export function busyPeaksOf(load: readonly LoadResult[]): Overload[] {
-  return busiestFirst(load.map(({ before: _, atMs: __, peak, ...name }) => ({ ...name, at: peak })));
+/** Returns the peaks that are at least busy, in the form of the judge. With `described`, a TiKV's disk that is low on space counts too. */
+export function busyPeaksOf(load: readonly LoadResult[], described?: Description): Overload[] {
+  const isTikv = (scope: string) =>
+    scope === 'tikv' || described?.stores.some(({ node }) => node.id === scope && node.role === 'tikv');
+  return busiestFirst(
+    load.map(({ before: _, atMs: __, peak, ...name }) => {
+      const isOfTikvDisk = name.resource === 'disk-space' && isTikv(name.scope);
+      return { ...name, at: peak, ...(described && isOfTikvDisk && lowMark(peak, diskLimitsOf(described))) };
+    }),
+  );
 }
 
 /** Removes duplicate entries. They occur because components that share a machine each report that machine. */
@@ -165,7 +173,7 @@ function diskSpacePeaks({ described, script, stage, curve, failures }: Ending): 
       fillReaderOf(stores)((store) => usedBytes[indexByStore.get(store) ?? -1] ?? 0);
     // The used bytes of each store's disk at the start. `otherBytes` is what the disk holds besides the stores' data.
     const atStart = stage.before.map(
-      ({ usedBytes }, storeIndex) => usedBytes + (stage.world.otherBytes[storeIndex] ?? 0),
+      ({ usedBytes }, storeIndex) => usedBytes + (stage.world.space.otherBytes[storeIndex] ?? 0),
     );
     const [overall] = peakOf(
       { scope, resource: 'disk-space' },

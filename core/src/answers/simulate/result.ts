@@ -240,22 +240,22 @@ function storesOf(ending: Ending): SimulatedStore[] {
   const regionStores = described.stores.map(({ node, state, store, disk }, storeIndex): SimulatedStore => {
     const indexesOnDisk = disks.get(disk) ?? [storeIndex];
     const onDisk = (usedBytes: (index: number) => number) =>
-      sum(indexesOnDisk.map((index) => usedBytes(index) + (world.otherBytes[index] ?? 0)));
+      sum(indexesOnDisk.map((index) => usedBytes(index) + (world.space.otherBytes[index] ?? 0)));
     const noQuorum = offline.get(store.id) ?? 0;
-    const otherBytes = world.otherBytes[storeIndex] ?? 0;
+    const otherBytes = world.space.otherBytes[storeIndex] ?? 0;
     const fullAtMs = ledger.fullAtMs[storeIndex] ?? Number.NaN;
     return {
       address: node.id,
       ...storeNames(script.described).get(node.id),
       role: node.role === 'tikv' ? 'tikv' : node.tiflashMode === 'write' ? 'tiflash-write' : 'tiflash',
-      capacityBytes: world.capacityOf(storeIndex),
+      capacityBytes: world.space.capacityOf(storeIndex),
       ...(store.capacityBytes === 0 ? { isCapacityAssumed: true } : {}),
       ...(otherBytes > 0 ? { otherBytes } : {}),
       ...(indexesOnDisk.length > 1 && {
         sharedDisk: described.stores[indexesOnDisk[0]]?.node.id ?? node.id,
         diskBytes: {
           before: onDisk((index) => stage.before[index]?.usedBytes ?? 0),
-          after: onDisk((index) => world.fileBytesOf(index, storeIndex)),
+          after: onDisk((index) => world.space.fileBytesOf(index, storeIndex)),
         },
       }),
       before: {

@@ -350,7 +350,7 @@ function oldVersionNotes({ stage: { writing, world }, script }: Ending): Message
   const onDisks = bytes * costs.diskPerByte * script.start.demand.subject.copies;
   if (
     !isShortOfSpace ||
-    onDisks < notableShare * sum(tikvDisks.map(({ storeIndex }) => world.capacityOf(storeIndex)))
+    onDisks < notableShare * sum(tikvDisks.map(({ storeIndex }) => world.space.capacityOf(storeIndex)))
   )
     return [];
   return [message(messages.oldVersions, { bytes: printBytes(onDisks), time: printDuration(lifeMs) })];

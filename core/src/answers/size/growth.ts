@@ -5,7 +5,7 @@ import type { Unrendered } from '../../base/messages/rendered';
 import { printNumber, printShare } from '../../base/units/print';
 import type { Interval } from '../../base/units/quantity';
 import type { Description } from '../../model/description/describe';
-import { diskLimitsOf, lowSpaceShare } from '../../model/disks/account/limits';
+import { diskLimitsOf, lowSpaceShare, printLowSpace } from '../../model/disks/account/limits';
 import { isAnyDiskFullerThan } from '../../model/disks/fill-date';
 import { dateAfter, deadlineName } from '../../model/results/size/dates';
 import type { ForecastPoint, GrowthLimit } from '../../model/results/size-result';
@@ -108,7 +108,6 @@ interface Limit {
 
 function limitsOf(described: Description): Limit[] {
   const { subject, sheet } = described.demand;
-  const ratio = diskLimitsOf(subject).lowSpace;
   const lowSpace = lowSpaceShare(described.demand);
   const usableShare = sheet.value('usable_share')?.mid ?? lowSpace;
   const headroom = sheet.value('headroom')?.mid ?? 0;
@@ -117,7 +116,7 @@ function limitsOf(described: Description): Limit[] {
     const limitBytes = usableBytes(described, sheet, fill);
     if (limitBytes !== undefined) limits.push({ limit, bytes: limitBytes, name, fill });
   };
-  addDisks('lowSpace', lowSpace, message(messages.lowSpace, { share: printShare(ratio) }));
+  addDisks('lowSpace', lowSpace, message(messages.lowSpace, { share: printLowSpace(diskLimitsOf(subject)) }));
   // Skip the headroom's row if the headroom is used up at the same fill as PD's `low-space-ratio`.
   if (Math.abs(usableShare - lowSpace) > 1e-9)
     addDisks('headroom', usableShare, message(messages.headroom, { share: printShare(headroom) }));

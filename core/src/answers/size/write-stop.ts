@@ -2,6 +2,7 @@
 
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
+import { fileSystemShareOf } from '../../model/disks/account/file-system';
 import { diskLimitsOf } from '../../model/disks/account/limits';
 import { componentsWithUnknownDisks } from '../../model/disks/account/stated-disks';
 import { isAnyDiskFullerThan } from '../../model/disks/fill-date';
@@ -17,8 +18,8 @@ export function writeStopText(described: Description, today: string | undefined)
   const { subject, sheet, forecast } = described.demand;
   const { refusing } = diskLimitsOf(described, subject.shapes.tikv.diskBytes);
   if (componentsWithUnknownDisks(subject).includes('tikv') || !Number.isFinite(refusing)) return undefined;
-  // The placeholder file takes space too.
-  const maxFill = refusing - (sheet.value('placeholder_share')?.mid ?? 0);
+  // The placeholder file and the file system's reserve take space too.
+  const maxFill = refusing - fileSystemShareOf(subject) - (sheet.value('placeholder_share')?.mid ?? 0);
   const full = firstTimeOf(
     (month) => isAnyDiskFullerThan(described, maxFill, { month, end: 'mid' }),
     forecast,

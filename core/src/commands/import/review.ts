@@ -145,7 +145,7 @@ export function withReview(result: ImportResult, versions: Versions, options: An
   };
 }
 
-/** Returns what the limit of a folder's cluster leaves out. Without a topology, there is no limit. */
+/** Returns what the limit of a folder's cluster assumes. Without a topology, there is no limit. */
 function assumptionsOf({ proposal }: OpenedFolder): Message[] {
   return proposal ? fileSystemAssumptions(describeCluster(proposal.cluster, proposal.plan)) : [];
 }

@@ -1,13 +1,16 @@
 /** Writes into the copy of a cluster what its original took from elsewhere: from flags, dumps and today's plan. */
 
+import { sum } from '../../base/collections/sum';
 import { copyInFlow } from '../../base/text/edit/copy-yaml';
 import { entries, find, mapAt } from '../../base/text/tree/walk';
+import { printBytes } from '../../base/units/print';
 import { keptTotals, scaleAmounts } from '../../edits/observed';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 import { sizeKeys } from '../../input/formats/plan/other-sizes';
 import type { Plan } from '../../input/formats/plan/plan';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
+import { fileSystemShareOf } from '../../model/disks/account/file-system';
 import { measuredFillStep, storeDisks } from '../../model/disks/account/store-disks';
 import type { OpenedCluster, Proposal } from '../../workspace/proposal/proposal';
 import { descriptionOf } from '../../workspace/proposal/proposal';
@@ -34,6 +37,7 @@ export function withTakenOver(
     (one) => keptTotals(descriptionOf(original), descriptionOf(one), getsUsedSpace),
     (one) => (dataChange && !getsUsedSpace ? { edits: scaleAmounts(descriptionOf(one), dataChange) } : {}),
     (one) => (lostStoreDump(original) ? measurementEdits(descriptionOf(original), one) : {}),
+    (one) => ({ entries: otherFilesEntries(descriptionOf(one), descriptionOf(original)) }),
   ];
   return steps.reduce((one, step) => {
     const changes = step(one);
@@ -59,6 +63,18 @@ export function isFaithful(copy: OpenedCluster, original: OpenedCluster): boolea
     hasSameFreeRoom(descriptionOf(copy), descriptionOf(original)) &&
     (!lostStoreDump(original) || statesMeasurements(descriptionOf(original), descriptionOf(copy)))
   );
+}
+
+/** Returns the measured mean of the other files, if the copy would otherwise assume a reserve of the file system. */
+function otherFilesEntries(copy: Description, original: Description): PlanEntry[] {
+  const disks = storeDisks(original);
+  const measured = original.stores.flatMap(({ node: { id, role } }) => {
+    const disk = disks.get(id);
+    return role === 'tikv' && disk?.isOtherMeasured ? disk.otherBytes : [];
+  });
+  if (measured.length === 0 || fileSystemShareOf(copy.demand.subject) === 0) return [];
+  const mean = sum(measured) / measured.length;
+  return [{ path: ['observed', 'otherFiles'], yaml: mean > 0 ? printBytes(mean, 'binary') : '0' }];
 }
 
 /** The share of a disk by which two clusters may differ. A measurement below this is rounded away. */

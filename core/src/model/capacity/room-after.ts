@@ -97,7 +97,7 @@ function roomWith(
   const hasSizes = stores.every(({ store }) => store.capacityBytes > 0);
   const hasStatedFill = component === 'tikv' && statedFillOf(described.demand.subject) !== undefined;
   if (!(copyBytes > 0) || !(hasSizes || hasStatedFill)) return undefined;
-  const lowSpaceRatio = diskLimitsOf(described).lowSpace;
+  const lowSpaceRatio = diskLimitsOf(described, 0, component).lowSpace;
   // A group is a set of equal machines, so the formulas compute only one machine of each group. A `StoreOfGroup` is a
   // store on that machine. Its `process` has an `index`, which selects the same store on each of `group.machines`.
   const { groups, rules } = fleetWithOtherBytes(described);

@@ -58,7 +58,7 @@ const loadsToday = remembered((described: Description): Record<'onDisks' | 'onHa
         amount: () => data.regions * copyBytesOn(data, component),
         shareByCopies: 1,
         copies: 1,
-        limit: diskLimitsOf(described).lowSpace,
+        limit: diskLimitsOf(described, 0, component).lowSpace,
         typicalCapacity: undefined,
       }),
     );

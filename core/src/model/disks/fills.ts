@@ -15,7 +15,7 @@ import { isBeyond } from '../capacity/usage';
 import { outOfService } from '../description/absent-nodes';
 import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
-import type { Overload } from '../results/overload';
+import { busyShare, type Overload } from '../results/overload';
 import type { Component } from '../results/resource';
 import { isDumpOutdated } from '../sizing/measured/measured';
 import { fillGrowthOf, statedFillOf } from '../sizing/measured/stated-fill';
@@ -210,8 +210,20 @@ export function diskOverloads(described: Description, lost: ReadonlySet<Node> = 
     const guess = withoutGuess !== undefined && {
       guess: { load: 'other-files', low: withoutGuess } as const,
     };
-    return { scope: isEven ? role : node.id, resource: 'disk-space', at, ...guess };
+    return {
+      scope: isEven ? role : node.id,
+      resource: 'disk-space',
+      at,
+      ...lowMark(at, fullest.limits),
+      ...guess,
+    };
   });
+}
+
+/** Returns the mark of a load for a disk that is low on space, if its fill alone would not count as busy. */
+export function lowMark(fill: number, limits: DiskLimits): Pick<Overload, 'isLowOnSpace'> {
+  const isLow = limits.lowSpace < limits.ratio && isBeyond(fill, limits.lowSpace);
+  return isLow && !isBeyond(fill, busyShare) ? { isLowOnSpace: true } : {};
 }
 
 /** Returns the id and the fill of a component's fullest store in service, if a dump has measured it. */

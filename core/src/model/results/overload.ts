@@ -22,6 +22,8 @@ export interface Overload extends LoadScope {
   readonly resource: Resource;
   /** The use, as a fraction of the total capacity of the remaining nodes. */
   readonly at: number;
+  /** Set for a disk that PD fills no further, although `at` is not yet busy. The file system reserves the difference. */
+  readonly isLowOnSpace?: true;
   /** Set if the resource is overloaded, or busy, only by a guess. */
   readonly guess?: GuessedOverload;
   /**
@@ -87,7 +89,7 @@ export function overloadMessage(overload: Overload): Message {
 
 /** Returns the resources that are at least busy, the busiest first. */
 export function busiestFirst(load: readonly Overload[]): Overload[] {
-  return load.filter(({ at }) => at >= busyShare).sort((a, b) => b.at - a.at);
+  return load.filter(({ at, isLowOnSpace }) => at >= busyShare || isLowOnSpace).sort((a, b) => b.at - a.at);
 }
 
 /** Returns true if the nodes are not known to carry the load: the overload is proved, or probable even with all nodes up. */

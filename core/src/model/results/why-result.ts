@@ -168,6 +168,8 @@ export interface StoreWhy extends StoreName {
   readonly labels: readonly string[];
   readonly capacityBytes: number;
   readonly availableBytes: number;
+  /** The bytes that the file system is assumed to reserve. They are neither used nor available. Absent if there are none. */
+  readonly reservedBytes?: number;
   readonly leaders: number;
   readonly peers: number;
   /** What PD gives a TiKV store that is up. Absent for other stores, and after a failure. */

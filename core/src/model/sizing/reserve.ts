@@ -57,9 +57,9 @@ export function raisedReserveShare(cluster: Cluster, diskBytes: number | undefin
   return Math.min(0.8, bytes / diskBytes);
 }
 
-/** Returns the name of the formula for the usable share of a disk whose reserve is the usual one, such as TiFlash's. */
+/** Returns the name of the formula for the usable share of a disk with none of TiKV's larger reserves, such as TiFlash's. */
 export function largeDiskFormula(sheet: Values): string {
-  return (sheet.value('reserve_share')?.mid ?? 0) > minReserveShare && sheet.value('large_usable_share')
-    ? 'large_usable_share'
-    : 'usable_share';
+  const reservesMore =
+    (sheet.value('reserve_share')?.mid ?? 0) > minReserveShare || sheet.value('file_system_share')?.mid;
+  return reservesMore && sheet.value('large_usable_share') ? 'large_usable_share' : 'usable_share';
 }

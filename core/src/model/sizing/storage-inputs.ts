@@ -4,6 +4,7 @@ import { sum } from '../../base/collections/sum';
 import type { SizedRole } from '../../base/facts/hardware';
 import { message, type Template, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
+import { fileSystemShareOf } from '../disks/account/file-system';
 import { sources } from './assumptions';
 import { instancesOf } from './components';
 import { engineOf } from './engine';
@@ -37,6 +38,7 @@ export function storageInputs(subject: Subject): GivenInputs {
       raisedReserveShare(cluster, subject.shapes.tikv.diskBytes) ?? minReserveShare,
       messages.settings,
     ],
+    ['file_system_share', fileSystemShareOf(subject), sources.assumption],
     ['log_work', engine.logBytes, messages.settings],
     ['flush_work', engine.flushBytes, messages.model],
     ['random_compaction_work', engine.compactionBytes, messages.model],

@@ -70,9 +70,17 @@ export function showsDiskParts({ diskContents, overall, symptoms: [worst] = [] }
   return Boolean(diskContents?.seen && overall) && (worst === undefined || worst.what === 'disk-use');
 }
 
-function storeFacts({ address, id, isIdAssumed, state, capacityBytes, availableBytes }: StoreWhy): string[] {
+function storeFacts({
+  address,
+  id,
+  isIdAssumed,
+  state,
+  capacityBytes,
+  availableBytes,
+  reservedBytes = 0,
+}: StoreWhy): string[] {
   const family = naturalByteFamily(capacityBytes);
-  const disk = `${printBytes(capacityBytes - availableBytes, family)} / ${printBytes(capacityBytes, family)}`;
+  const disk = `${printBytes(capacityBytes - availableBytes - reservedBytes, family)} / ${printBytes(capacityBytes, family)}`;
   return [address, ...(isIdAssumed ? [] : [`id ${id}`]), state, ...(capacityBytes === 0 ? [] : [disk])];
 }
 

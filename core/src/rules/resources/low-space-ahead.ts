@@ -4,9 +4,9 @@ import { isOrderForSpace } from '../../answers/size/order';
 import { unhashed } from '../../base/findings/fingerprint';
 import { tr } from '../../base/messages/message';
 import { monthDays } from '../../base/units/day';
-import { monthMs, printDuration, printShare } from '../../base/units/print';
+import { monthMs, printDuration } from '../../base/units/print';
 import { atLowEnd, guessedLoadIn } from '../../model/capacity/guesses';
-import { diskLimitsOf } from '../../model/disks/account/limits';
+import { diskLimitsOf, printLowSpace } from '../../model/disks/account/limits';
 import { isAnyDiskFullerThan } from '../../model/disks/fill-date';
 import { deadlineName } from '../../model/results/size/dates';
 import { firstTimeOf } from '../../model/sizing/forecast/deadline';
@@ -57,7 +57,7 @@ export const lowSpaceAhead: Rule = {
         : tr('The disks reach {share} in about {time}. PD then puts no more replicas on them.'),
       args: {
         time: unhashed(forecast.today ? deadlineName(days, forecast.today) : printDuration(ms)),
-        share: printShare(diskLimitsOf(described).lowSpace),
+        share: printLowSpace(diskLimitsOf(described)),
       },
       ...(isOrdered && firstOrderOf(described)),
       related: [

@@ -2,6 +2,7 @@ import { guessedFullDisks } from '../../answers/conditions/guesses';
 import { usableBytes } from '../../answers/size/usable';
 import { tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
+import { printLowSpace } from '../../model/disks/account/limits';
 import { tooFullDisk } from '../../model/disks/fills';
 import { dataAmount, dataUnitOf, printInDataUnit } from '../../model/sizing/data-unit';
 import { statedFillOf } from '../../model/sizing/measured/stated-fill';
@@ -29,7 +30,7 @@ export const lowSpace: Rule = {
     // If a dump gives the used space, the rule `state/low-space` reports each full store instead.
     if (sizing === undefined || disk === undefined || disk.standing === 'measured') return;
     const { described, sheet, subject, maxDiskFill } = sizing;
-    const share = printShare(disk.limits.lowSpace);
+    const share = printLowSpace(disk.limits);
     const guess = guessedFullDisks(described);
     const place = { at: sectionKey(cluster, 'tikv'), related: [relatedPlannedData(sizing)], guess };
     const isRefusing = disk.state === 'refusing';

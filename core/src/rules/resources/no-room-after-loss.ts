@@ -7,9 +7,8 @@ import { guessNoteOf } from '../../answers/conditions/guesses';
 import { repairAfter } from '../../answers/judge/after-loss';
 import { modelsToJudge, wantedLosses } from '../../answers/judge/losses';
 import { message, tr } from '../../base/messages/message';
-import { printShare } from '../../base/units/print';
 import { zoneLevelOf } from '../../model/description/failures/zones';
-import { diskLimitsOf } from '../../model/disks/account/limits';
+import { diskLimitsOf, printLowSpace } from '../../model/disks/account/limits';
 import { tooFullDisk } from '../../model/disks/fills';
 import { levelName, partName } from '../../model/results/names';
 import { componentNames } from '../../model/sizing/components';
@@ -76,7 +75,7 @@ export const noRoomAfterLoss: Rule = {
             ? message(messages.add)
             : message(messages.addToEach, { level: levelName(level) }),
         name: componentNames[component],
-        ratio: printShare(diskLimitsOf(described).lowSpace),
+        ratio: printLowSpace(diskLimitsOf(described, 0, component)),
       },
       related: [relatedPlannedData(sizing)],
     };

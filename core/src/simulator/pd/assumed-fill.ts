@@ -6,6 +6,7 @@
 import { assumedDiskBytes, type Data } from '../../model/description/data';
 import type { Description } from '../../model/description/describe';
 import type { DescribedStore } from '../../model/description/stores';
+import { diskLimitsOf } from '../../model/disks/account/limits';
 import { statedFillOf } from '../../model/sizing/measured/stated-fill';
 import type { StoreFigures } from './store-figures';
 
@@ -29,16 +30,16 @@ export function smallerAmounts({ data, demand: { subject } }: Description): Data
  * `before` and `after` are indexed by store.
  */
 export function highestSafeFill(
-  { data, view, demand: { subject } }: Description,
+  described: Description,
   before: readonly StoreFigures[],
   after: readonly StoreFigures[],
 ): number | undefined {
-  if (!data.isAssumed || statedFillOf(subject) !== undefined) return undefined;
+  if (!described.data.isAssumed || statedFillOf(described.demand.subject) !== undefined) return undefined;
   const growthFactors = before.map(({ usedBytes }, storeIndex) =>
     usedBytes === 0 ? 1 : (after[storeIndex]?.usedBytes ?? 0) / usedBytes,
   );
   const maxGrowth = Math.max(1, ...growthFactors);
-  return maxGrowth > 1.001 ? view.config.schedule.lowSpaceRatio / maxGrowth : undefined;
+  return maxGrowth > 1.001 ? diskLimitsOf(described).lowSpace / maxGrowth : undefined;
 }
 
 /** Returns the bytes of a TiKV's unknown disk, if the data was assumed to fit such a disk. PD then keeps its limit on it. */

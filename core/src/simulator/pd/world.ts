@@ -1,7 +1,5 @@
 /** Holds the cluster as PD sees it during a simulation: its Regions, and what its stores hold. */
 
-import { groupBy } from '../../base/collections/maps';
-import { typicalFill } from '../../base/facts/assumed-fill';
 import type { Choose } from '../../engines/placement/choice';
 import { type ClusterView, revisedView } from '../../engines/placement/model/cluster-view';
 import { type Region, revisedRegion } from '../../engines/placement/model/region';
@@ -9,10 +7,9 @@ import type { Store } from '../../engines/placement/model/store';
 import { DrawnRegions } from '../../engines/placement/settle/drawn-regions';
 import { isLowSpace } from '../../engines/placement/store/state';
 import { absentNodes } from '../../model/description/absent-nodes';
-import { assumedDiskBytes, copyBytesOn } from '../../model/description/data';
+import { copyBytesOn } from '../../model/description/data';
 import type { Description } from '../../model/description/describe';
-import { storeDisks } from '../../model/disks/account/store-disks';
-import { assumedCapacityOf } from './assumed-fill';
+import { DiskSpace } from './disk-space';
 import { Effort } from './effort';
 import { addToHoldings, emptyHoldings, initialSize, type RegionScale, type StoreHoldings } from './holdings';
 import { initialSizesOf, type RegionLayout, regionMib, withSize } from './layout/regions';
@@ -40,6 +37,8 @@ export class World {
   readonly initialSizeMib: number;
   /** The work that has been done on this world. */
   readonly effort: Effort;
+  /** The taken and the free space of each store's disk. */
+  readonly space: DiskSpace;
   private readonly sizes: RegionScale[];
   /** For each Region id, the amount that `reweigh` has added to its weight. */
   private readonly weightCorrections = new Map<number, number>();
@@ -48,16 +47,10 @@ export class World {
   /** The holdings at the start, against which changes are measured. */
   private baseline: readonly StoreHoldings[];
   private readonly indexById: number[] = [];
-  /** For each store, the indexes of all stores on the same disk. */
-  private readonly storesOnDisk: readonly (readonly number[])[];
   private readonly silentSinceMs = new Map<number, number>();
   private readonly stores: Store[];
   /** The indexes of the stores whose entry in `stores` must be recomputed for the next view. */
   private readonly staleStores = new Set<number>();
-  /** For each store, the bytes that a dump shows on its disk besides the stores' data. */
-  readonly otherBytes: readonly number[];
-  /** For each store, the bytes with which a simulated failure has filled its disk. */
-  private readonly foreignBytes = new Map<number, number>();
   private view: ClusterView;
   /** Set in the constructor. With `= 0` here, V8 would assume an int32 and deoptimise after 25 simulated days. */
   private timeMs: number;
@@ -76,10 +69,8 @@ export class World {
     this.effort = new Effort(stores.length);
     this.initialSizeMib = Math.max(2, regionMib(described) * weight);
     for (const [storeIndex, { store }] of stores.entries()) this.indexById[store.id] = storeIndex;
-    this.otherBytes = stores.map(({ node }) => storeDisks(described).get(node.id)?.otherBytes ?? 0);
-    const byDisk = groupBy(stores.keys(), (storeIndex) => stores[storeIndex]?.disk);
-    this.storesOnDisk = stores.map(({ disk }) => byDisk.get(disk) ?? []);
     this.alive = Uint8Array.from(stores, ({ node }) => Number(!absentNodes(described).silent.has(node)));
+    this.space = new DiskSpace(described, this);
     this.held = stores.map(emptyHoldings);
     this.extraBytes = new Float64Array(stores.length);
     this.sizes = initialSizesOf(layout);
@@ -153,14 +144,15 @@ export class World {
 
   /** Fills the free space of a store's disk with foreign data, or frees it again. */
   fillDisk(storeIndex: number, isFull: boolean): void {
-    const taken = (this.foreignBytes.get(storeIndex) ?? 0) + (this.stores[storeIndex]?.availableBytes ?? 0);
-    this.foreignBytes.set(storeIndex, isFull ? taken : 0);
+    if (isFull) this.space.addForeign(storeIndex, this.stores[storeIndex]?.availableBytes ?? 0);
+    else this.space.removeForeign(storeIndex);
     this.change(storeIndex, {});
   }
 
   /** Applies new settings, rules, labels, disks and weights to the same stores. */
   configure(described: Description): void {
     this.described = described;
+    this.space.configure(described);
     for (const [storeIndex, { store }] of described.stores.entries()) {
       const { labels, capacityBytes, regionWeight } = store;
       this.change(storeIndex, { labels, capacityBytes, regionWeight });
@@ -174,12 +166,6 @@ export class World {
 
   leadersOn(storeIndex: number): number {
     return this.held[storeIndex]?.leaders ?? 0;
-  }
-
-  /** Returns the capacity of a store's disk, or an assumed capacity if it is unknown. */
-  capacityOf(storeIndex: number): number {
-    const usedBytes = this.described.stores[storeIndex]?.store.usedBytes ?? 0;
-    return this.stores[storeIndex]?.capacityBytes || Math.max(assumedDiskBytes, usedBytes / typicalFill.mid);
   }
 
   /** Returns the bytes that these moves bring to their targets. */
@@ -238,20 +224,6 @@ export class World {
     return this.described.stores[storeIndex]?.node.tiflashMode === 'write' ? 0 : this.copyBytesAt(storeIndex);
   }
 
-  /** Returns the bytes of a store's data and of everything else on its disk. */
-  takenBytes(storeIndex: number): number {
-    return (
-      this.figuresOf(storeIndex).usedBytes +
-      (this.otherBytes[storeIndex] ?? 0) +
-      (this.foreignBytes.get(storeIndex) ?? 0)
-    );
-  }
-
-  /** Returns `takenBytes` as a share of the disk. */
-  usedShare(storeIndex: number): number {
-    return this.takenBytes(storeIndex) / this.capacityOf(storeIndex);
-  }
-
   /** Returns the lookup from which PD's schedulers draw random Regions of a store. */
   drawn(choose: Choose): DrawnRegions {
     // The lookup needs its own copy of the list, because its `replace` reads the previous version of a Region.
@@ -306,30 +278,6 @@ export class World {
     this.baseline = this.held.map((held) => ({ ...held }));
   }
 
-  /** Returns the free bytes on a store's disk. The result is negative if the data does not fit. */
-  freeBytes(storeIndex: number): number {
-    const store = this.described.stores[storeIndex]?.store;
-    const hasDump = this.described.dumps.includes('store');
-    // With a dump, subtract only the growth from its free space. Otherwise subtract all files from the capacity.
-    let free = (hasDump ? store?.availableBytes : store?.capacityBytes) ?? 0;
-    for (const sharer of this.storesOnDisk[storeIndex] ?? []) {
-      const usedBefore = hasDump ? (this.described.stores[sharer]?.store.usedBytes ?? 0) : 0;
-      const other = hasDump ? 0 : (this.otherBytes[sharer] ?? 0);
-      free -= this.fileBytesOf(sharer, storeIndex) - usedBefore + other;
-    }
-    return free - (this.foreignBytes.get(storeIndex) ?? 0);
-  }
-
-  /**
-   * Returns the bytes of a store's files, from the viewpoint of the store `seenBy` on the same disk. A down store
-   * cannot delete files, so for a live `seenBy` its files never shrink below their initial size.
-   */
-  fileBytesOf(storeIndex: number, seenBy: number): number {
-    const isKept = this.alive[storeIndex] === 0 && this.alive[seenBy] === 1;
-    const keptBytes = isKept ? (this.described.stores[storeIndex]?.store.usedBytes ?? 0) : 0;
-    return Math.max(keptBytes, this.figuresOf(storeIndex).usedBytes);
-  }
-
   liveCopiesOf({ peers }: Region): number {
     let copies = 0;
     for (const { storeId } of peers) if (this.isUp(storeId)) copies++;
@@ -361,7 +309,8 @@ export class World {
     const leading = region.leader === null ? undefined : this.heldBy(region.leader.storeId);
     if (leading !== undefined) leading.leaderRegions += sign * (this.weightCorrections.get(region.id) ?? 0);
     for (const { storeId } of region.peers)
-      for (const sharer of this.storesOnDisk[this.storeIndex(storeId)] ?? []) this.staleStores.add(sharer);
+      for (const sharer of this.space.storesOnDisk[this.storeIndex(storeId)] ?? [])
+        this.staleStores.add(sharer);
   }
 
   private viewNow(): ClusterView {
@@ -382,15 +331,11 @@ export class World {
 
   private withFigures(storeIndex: number, store: Store): Store {
     const held = this.held[storeIndex];
-    const describedStore = this.described.stores[storeIndex];
-    if (held === undefined || describedStore === undefined) return store;
+    if (held === undefined) return store;
     const { nowMs } = this.described.view;
     const silentSinceMs = this.silentSinceMs.get(storeIndex);
     const { peers, usedBytes } = this.figuresOf(storeIndex);
-    const assumedBytes = assumedCapacityOf(this.described, describedStore);
-    const capacityBytes = assumedBytes ?? store.capacityBytes;
-    const freeBytes = assumedBytes ? assumedBytes - this.takenBytes(storeIndex) : this.freeBytes(storeIndex);
-    const availableBytes = capacityBytes && Math.max(0, freeBytes);
+    const { capacityBytes, availableBytes } = this.space.reportedBy(storeIndex);
     const lastHeartbeatMs = silentSinceMs === undefined ? nowMs : nowMs - (this.timeMs - silentSinceMs);
     const heartbeat = { lastHeartbeatMs, peers, usedBytes, capacityBytes, availableBytes };
     return storeAfterHeartbeat(store, held, this.initialSizeMib, heartbeat);

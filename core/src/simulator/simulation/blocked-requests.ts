@@ -48,10 +48,12 @@ export function blockedRequestsOf(
   // Find the stores that refuse writes from the start and have not gained space since. They have already given their
   // leaders away, so they matter only as voters that cannot write.
   const fullAtStart = new Set(refusingStores(described));
+  // The file system's assumed reserve proves no refusal.
+  const unusedBytes = (index: number) => world.space.freeBytes(index) + world.space.reservedOn(index);
   const stillFull = described.stores.flatMap(({ node, store: { capacityBytes } }, storeIndex) =>
     fullAtStart.has(node) &&
     (capacityBytes === 0 ||
-      refusesWritesWith(described, { capacityBytes, availableBytes: world.freeBytes(storeIndex) }))
+      refusesWritesWith(described, { capacityBytes, availableBytes: unusedBytes(storeIndex) }))
       ? node
       : [],
   );

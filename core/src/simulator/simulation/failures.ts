@@ -130,7 +130,7 @@ function* fullDisk(stage: Stage, fault: Fault, node: Node, storeIndex: number): 
   stage.update();
   const hasSpace = () => {
     const disk = {
-      capacityBytes: world.capacityOf(storeIndex),
+      capacityBytes: world.space.capacityOf(storeIndex),
       availableBytes: world.now.stores[storeIndex]?.availableBytes ?? 0,
     };
     return disk.availableBytes > 0 && !refusesWritesWith(pd.described, disk);

@@ -220,7 +220,7 @@ export class Ledger {
     const { world } = this;
     return {
       underReplicated: this.missingShare,
-      usedBytes: Array.from(world.alive, (_, storeIndex) => world.takenBytes(storeIndex)),
+      usedBytes: Array.from(world.alive, (_, storeIndex) => world.space.takenBytes(storeIndex)),
     };
   }
 }

@@ -62,7 +62,7 @@ export function* operating(stage: Stage, progress: OperationProgress): Simulated
     ? yield* scaling(stage, progress)
     : stage.nowMs;
   const tikv = stage.storesOf(stage.members).filter(({ node }) => node.role === 'tikv');
-  progress.fill = Math.max(0, ...tikv.map(({ storeIndex }) => stage.world.usedShare(storeIndex)));
+  progress.fill = Math.max(0, ...tikv.map(({ storeIndex }) => stage.world.space.usedShare(storeIndex)));
 }
 
 /**

@@ -47,6 +47,9 @@ export class Probes {
     if (metric === 'lost') return stage.periods.at(-1)?.lost ?? 0;
     if (metric === 'degraded') return stage.ledger.missingShare;
     if (metric !== 'usedShare') return undefined;
-    return Math.max(0, ...stage.storesOf(stores).map(({ storeIndex }) => stage.world.usedShare(storeIndex)));
+    return Math.max(
+      0,
+      ...stage.storesOf(stores).map(({ storeIndex }) => stage.world.space.usedShare(storeIndex)),
+    );
   }
 }

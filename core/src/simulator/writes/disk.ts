@@ -84,7 +84,7 @@ export class SimulatedDisk {
       described.stores.filter((other) => other.node.machine === node?.machine).length || 1;
     this.compaction = new Compaction(costs.backlog);
     this.bandwidth = this.isTikv ? diskSpeed(diskBytesPerSecond, iops) : Number.POSITIVE_INFINITY;
-    const { reserveBytes } = diskLimitsOf(described, world.capacityOf(storeIndex));
+    const { reserveBytes } = diskLimitsOf(described, world.space.capacityOf(storeIndex));
     this.reserveBytes = this.isTikv && knowsFill({ described }) ? reserveBytes : undefined;
     this.fixedBytes = this.fixedBytesOf(described, node?.id ?? '');
   }
@@ -105,15 +105,17 @@ export class SimulatedDisk {
   get roomBytes(): number {
     return this.reserveBytes === undefined
       ? Number.POSITIVE_INFINITY
-      : this.world.freeBytes(this.storeIndex) - this.reserveBytes;
+      : this.world.space.freeBytes(this.storeIndex) - this.reserveBytes;
   }
 
   /** The share of the disk that is in use, by this store and by everything else. */
   get fill(): number {
     const { world, storeIndex } = this;
     return this.reserveBytes === undefined
-      ? world.usedShare(storeIndex)
-      : 1 - world.freeBytes(storeIndex) / world.capacityOf(storeIndex);
+      ? world.space.usedShare(storeIndex)
+      : 1 -
+          (world.space.freeBytes(storeIndex) + world.space.reservedOn(storeIndex)) /
+            world.space.capacityOf(storeIndex);
   }
 
   /** Returns the size of the Raft log and memtables once the store has written `writtenBytes`. */
@@ -172,7 +174,7 @@ export class SimulatedDisk {
     world.extraBytes[storeIndex] = overhead - missedBytes - this.refusedBytes;
     this.isFull =
       world.peersOn(storeIndex) > 0 &&
-      room <= (this.isFull ? freeShareToResume * world.capacityOf(storeIndex) : 0);
+      room <= (this.isFull ? freeShareToResume * world.space.capacityOf(storeIndex) : 0);
   }
 
   /** Updates `blamesLog`. Call it once PD has the figures of the last measurement. */

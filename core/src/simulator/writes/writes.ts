@@ -317,11 +317,11 @@ export class Writes {
       if (rate === 0) continue;
       seconds = Math.min(seconds, disk.compaction.secondsToChange(rate, disk.traffic));
       if (disk.isFull) continue;
-      const capacity = world.capacityOf(storeIndex);
+      const capacity = world.space.capacityOf(storeIndex);
       // These are the bytes left until PD counts the disk as low on space. A negative value is ignored.
       const toLowSpace =
         disk.roomBytes < Number.POSITIVE_INFINITY
-          ? world.freeBytes(storeIndex) - (1 - view.config.schedule.lowSpaceRatio) * capacity
+          ? world.space.freeBytes(storeIndex) - (1 - view.config.schedule.lowSpaceRatio) * capacity
           : -1;
       const logRate = (keptLogsSoon[storeIndex] ?? 0) - (keptLogs[storeIndex] ?? 0);
       const room = Math.min(disk.roomBytes, toLowSpace < 0 ? disk.roomBytes : toLowSpace);
@@ -349,7 +349,8 @@ export class Writes {
       if (!copies[storeIndex]) continue;
       const room = Math.min(
         roomBytes,
-        (lowSpaceRatio - world.usedShare(storeIndex)) * world.capacityOf(storeIndex),
+        (lowSpaceRatio - world.space.usedShare(storeIndex)) * world.space.capacityOf(storeIndex) -
+          world.space.reservedOn(storeIndex),
       );
       maxBytes = Math.min(maxBytes, stepLimits.storeShare * world.figuresOf(storeIndex).usedBytes, room / 4);
     }

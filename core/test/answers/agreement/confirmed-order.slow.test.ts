@@ -58,9 +58,9 @@ describe('where PD’s repair fills a disk, size orders nodes that end it', () =
 });
 
 describe('near the limit of the disks, a warning about the repair comes with an order', () => {
-  // After a loss, one disk of 1 TB holds a whole copy and two Raft logs of 10 GB. It may be 79 % full.
+  // After a loss, one disk of 1 TB holds a whole copy and two Raft logs of 10 GB. It may be 74 % full.
   for (const isIsolated of [false, true])
-    for (const gb of [768, 772, 778, 785])
+    for (const gb of [718, 722, 728, 735])
       it(`${gb} GB${isIsolated ? ', with isolation-level' : ''}`, () => {
         const plan = `workload: { data: ${gb} GB }\nformulas: { disk_per_byte: 1, raft_log: 10 GB }\nobjectives: { repair: ${isIsolated ? 'anywhere' : 'in-place'} }`;
         const opened = open(filesOf({ tikv: [2, 2, 2], isIsolated }, plan), {}).proposal;
@@ -69,6 +69,6 @@ describe('near the limit of the disks, a warning about the repair comes with an 
           language: 'en',
         });
         const warns = outcome.conditions.some(({ what, status }) => what === 'repair' && status !== 'ok');
-        assert.deepEqual([warns, needs.some(({ short }) => short)], [gb > 770, gb > 770]);
+        assert.deepEqual([warns, needs.some(({ short }) => short)], [gb > 720, gb > 720]);
       });
 });

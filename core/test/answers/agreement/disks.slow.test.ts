@@ -75,10 +75,12 @@ function fillsIn(files: readonly InputFile[]) {
         const {
           capacityBytes = 0,
           availableBytes = 0,
+          reservedBytes = 0,
           diskParts = [],
         } = resultOf(why(files, { store })).store ?? {};
-        assert.ok(Math.abs(sum(diskParts.map(({ bytes }) => bytes)) + availableBytes - capacityBytes) < gib);
-        return capacityBytes - availableBytes;
+        const usedBytes = capacityBytes - availableBytes - reservedBytes;
+        assert.ok(Math.abs(sum(diskParts.map(({ bytes }) => bytes)) - usedBytes) < gib);
+        return usedBytes;
       }),
     ),
   };

@@ -24,6 +24,8 @@ export interface Drawn {
   readonly isolation: boolean;
   readonly usedGb: number;
   readonly diskGb: readonly number[];
+  /** Set if the plan states that the file system reserves nothing. */
+  readonly hasNoReserve?: true;
   readonly lowSpaceRatio: number;
   readonly setting: string;
   readonly policy: 'none' | 'pinned' | 'primary';
@@ -213,6 +215,7 @@ function planOf(cluster: Drawn, machines: readonly Machine[]): string {
     'observed:',
     `  regions: ${regions}`,
     `  storeUsed: ${usedGb} GB`,
+    ...(cluster.hasNoReserve ? ['  otherFiles: 0'] : []),
     'hosts:',
     ...rows,
     ...columns,

@@ -68,6 +68,7 @@ describe('the repair of a large machine in z3, where a policy fills a machine li
     policy: 'pinned',
     diskGb: [2000, 1000, 1000, 1000, 1000, 1000, 1000, 2000],
     at: 14,
+    hasNoReserve: true,
   };
   const rows = [
     [200, 'heals'],

@@ -3,9 +3,10 @@ import { change, simulate, survive, why } from '#core/index';
 import { statusMarks } from '#core/model/results/outcome';
 import { surviveSummary } from '#core/present/summaries/survive';
 import { zoned } from '../../cluster-of';
+import { describedIn } from '../../generate/reshape/clusters';
 import { size } from '../../lazy-size/library';
 
-/** Three zones of three stores. A store's replicas must stay in its zone, so a repair needs a fill of 79 % × 2/3. */
+/** Three zones of three stores. A store's replicas must stay in its zone, so a repair needs a fill of 74 % × 2/3. */
 function filesOf(plan: string, isolation = 'zone') {
   return [
     { path: 'a.yaml', text: zoned(3, 3, { 'replication.isolation-level': isolation }) },
@@ -24,14 +25,16 @@ const disks = (size: string) => `hardware: { tikv: { disk: ${size} } }`;
 
 describe('disks of which only the fill or only the size is known', () => {
   for (const [plan, mark, passesRequire] of [
-    [filled(52), '✓', true],
-    [filled(54), '▲', true],
+    [filled(49), '✓', true],
+    [filled(51), '▲', true],
     [`${filled(54)}\nobjectives: { repair: replace }`, '✓', true],
-    // Three stores have joined since, so the disks are 75 % × 6/9 full.
-    ['observed: { storeUsed: 75 %, nodes: { tikv: 6 } }', '✓', true],
+    // Three stores have joined since, so the disks are 72 % × 6/9 full.
+    ['observed: { storeUsed: 72 %, nodes: { tikv: 6 } }', '✓', true],
     // A third replica was added since, so they are 40 % × 3/2 full.
     ['observed: { storeUsed: 40 %, replicas: 2 }', '▲', true],
-    // PD stops at 80 %, and TiKV at 95 %.
+    // PD stops at 80 %, of which ext4 reserves 5. TiKV stops at 95 %.
+    [`${filled(73)}\nobjectives: { repair: replace }`, '✓', true],
+    [`${filled(77)}\nobjectives: { repair: replace }`, '▲', true],
     [filled(81), '▲', true],
     [filled(96), '✕', false],
     // The reserve and its placeholder file take 5 + 1 GiB.
@@ -48,8 +51,8 @@ describe('disks of which only the fill or only the size is known', () => {
     });
 
   for (const [percent, mark, cell] of [
-    [52, '✓', 'automatic'],
-    [54, '▲', 'no room'],
+    [49, '✓', 'automatic'],
+    [51, '▲', 'no room'],
     [81, '▲', 'no room'],
   ] as const)
     it(`get ${mark} at ${percent} % from why, and in the table of survive`, () => {
@@ -83,11 +86,48 @@ describe('disks of which only the fill or only the size is known', () => {
     [70, 'pd=10.0.1.1:2379', '✓'],
     [70, 'zone=z1', '✓'],
     // The zone's last store gets three times its data.
-    [26, 'host=z1h2,host=z1h3', '✓'],
-    [27, 'host=z1h2,host=z1h3', '▲'],
+    [24, 'host=z1h2,host=z1h3', '✓'],
+    [26, 'host=z1h2,host=z1h3', '▲'],
   ] as const)
     it(`get ${mark} at ${percent} % without ${fail}`, () =>
       assert.equal(statusMarks[simulated(filled(percent), fail).status], mark));
+});
+
+describe('disks that are low on space only with the reserve of ext4', () => {
+  // PD stops at 80 %, of which ext4 reserves 5. The plan keeps no room for a repair, so only the fill can give a mark.
+  for (const [percent, observed, mark] of [
+    [74, '', '✓'],
+    [76, '', '▲'],
+    [79, '', '▲'],
+    [79, ', otherFiles: 0', '✓'],
+    // TiKV refuses writes from 95 % on, and an assumed reserve does not prove that.
+    [92, '', '▲'],
+  ] as const)
+    for (const hardware of ['', disks('1 TB')])
+      it(`get ${mark} at ${percent} %${observed} from survive and simulate, ${hardware ? 'with' : 'without'} a size`, () => {
+        const plan = `observed: { storeUsed: ${percent} %${observed} }\nobjectives: { repair: replace }\n${hardware}`;
+        const survived = survive(filesOf(plan));
+        assert.ok(survived.ok);
+        const outcomes = [
+          survived.result.outcome,
+          simulated(plan, 'zone=z1'),
+          simulated(plan, 'pd=10.0.1.1:2379'),
+        ];
+        assert.deepEqual(
+          outcomes.map(({ status }) => statusMarks[status]),
+          [mark, mark, mark],
+        );
+      });
+
+  it('have the stated fill in why, where PD gives them no replica', () => {
+    const files = filesOf(`${filled(77)}\n${disks('1 TB')}`);
+    const [address = ''] = describedIn(files).stores.map(({ node }) => node.id);
+    const answer = why(files, { store: address });
+    assert.ok(answer.ok && answer.result.store);
+    const { capacityBytes, availableBytes, reservedBytes = 0, takesPeers } = answer.result.store;
+    assert.equal(Math.round((capacityBytes - availableBytes - reservedBytes) / 1e10), 77);
+    assert.match(takesPeers.map(({ sentence }) => sentence).join(), /82(\.\d)? % of 1 TB used or reserved/);
+  });
 });
 
 describe('disks that are nearly full', () => {

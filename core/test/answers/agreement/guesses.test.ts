@@ -130,11 +130,11 @@ observed: { ${observed} }
 hardware: { default: { cpu: 32, memory: 256 GiB, disk: 1 TB } }`,
     );
 
-  // PD's limit is 80 %, and TiKV refuses writes at 95 %. The guess is over a tenth of a disk.
+  // PD stops at 80 %, of which ext4 reserves 5, and TiKV refuses writes at 95 %. The guess is over a tenth of a disk.
   const rows: readonly (readonly [string, size: OutcomeStatus, survive: OutcomeStatus, isGuess: boolean])[] =
     [
       ['storeUsed: 40 %', 'ok', 'ok', false],
-      ['storeUsed: 76 %', 'warning', 'warning', true],
+      ['storeUsed: 72 %', 'warning', 'warning', true],
       ['storeUsed: 90 %', 'failed', 'warning', false],
       ['storeUsed: 98 %', 'failed', 'failed', false],
       ['storeUsed: 76 %, otherFiles: 0 GB', 'ok', 'ok', false],
@@ -154,21 +154,21 @@ hardware: { default: { cpu: 32, memory: 256 GiB, disk: 1 TB } }`,
     });
 
   it('is named by why and by the finding on low space', () => {
-    const files = shared('storeUsed: 76 %');
+    const files = shared('storeUsed: 72 %');
     assert.equal(resultOf(why(files, { language })).outcome.guess?.key, 'observed.otherFiles');
     const findings = resultOf(check(files, { language })).files.flatMap((file) => file.findings);
     assert.match(
       findings.find(({ code }) => code === 'resources/low-space')?.message ?? '',
-      /^TiKV fills 76 %.* a guess/,
+      /^TiKV fills 72 %.* a guess/,
     );
   });
 
   it('leaves a stated fill as it was stated', () => {
-    const { budgetsToday, outcome } = resultOf(size(shared('storeUsed: 76 %'), { language }));
+    const { budgetsToday, outcome } = resultOf(size(shared('storeUsed: 72 %'), { language }));
     const disk = budgetsToday.find(
       ({ resource, components }) => resource === 'disk' && components.includes('tikv'),
     );
-    assert.equal(disk?.statedFill?.toFixed(2), '0.76');
-    assert.match(outcome.guess?.sentence ?? '', /76 %/);
+    assert.equal(disk?.statedFill?.toFixed(2), '0.72');
+    assert.match(outcome.guess?.sentence ?? '', /72 %/);
   });
 });

@@ -13,7 +13,7 @@ interface Marks {
 
 const tick: Marks = { check: '', size: '', loss: '' };
 
-/** The disks are half full unless a row says otherwise. */
+/** The disks are half full unless a row says otherwise. A lost zone of three can be rebuilt up to 74 % × 2/3. */
 const rows: readonly (readonly [title: string, layout: Layout, marks: Marks])[] = [
   ['the minimal cluster', { zones: [3], tidb: 2 }, tick],
   ['four stores', { zones: [4] }, tick],
@@ -21,8 +21,8 @@ const rows: readonly (readonly [title: string, layout: Layout, marks: Marks])[] 
   ['TiCDC', { zones: [3], ticdc: 3 }, tick],
   ['TiProxy', { zones: [3], tiproxy: 2 }, tick],
   ['three zones of one store', { zones: [1, 1, 1] }, tick],
-  ['three zones of three stores', { zones: [3, 3, 3] }, tick],
-  ['three zones with all components', { zones: [3, 3, 3], tiflash: 3, ticdc: 3, tiproxy: 3 }, tick],
+  ['three zones of three stores', { zones: [3, 3, 3], full: 45 }, tick],
+  ['three zones with all components', { zones: [3, 3, 3], full: 45, tiflash: 3, ticdc: 3, tiproxy: 3 }, tick],
   ['five replicas in three data centres', { zones: [2, 2, 1], replicas: 5, pd: 5, tidb: 5 }, tick],
   ['TiKV without TiDB', { zones: [3], tidb: 0 }, tick],
   ['TiKV without TiDB in three zones', { zones: [1, 1, 1], tidb: 0 }, tick],
@@ -32,12 +32,16 @@ const rows: readonly (readonly [title: string, layout: Layout, marks: Marks])[] 
     { check: 'plan/too-few-nodes', size: 'nodes failed, tiflash warning', loss: 'tiflash warning' },
   ],
   [
-    'three zones of two stores: a repair sends all replicas of one to the other, 50 + 50 %',
-    { zones: [2, 2, 2], repair: 'in-place' },
+    'three zones of two stores: a repair sends all replicas of one to the other, 45 + 45 %',
+    { zones: [2, 2, 2], full: 45, repair: 'in-place' },
     { check: 'resources/no-room-after-loss', size: 'nodes warning, repair warning', loss: 'repair warning' },
   ],
   ['the same at 35 %', { zones: [2, 2, 2], full: 35, repair: 'in-place' }, tick],
-  ['the same at 50 %, if a repair may use other zones: five disks end at 60 %', { zones: [2, 2, 2] }, tick],
+  [
+    'the same at 45 %, if a repair may use other zones: five disks end at 54 %',
+    { zones: [2, 2, 2], full: 45 },
+    tick,
+  ],
   [
     'the hybrid cluster: only the other store of a machine can take a lost store’s replicas and keep them apart',
     { zones: [3], storesEach: 2, tidbMemory: '30G', repair: 'in-place' },

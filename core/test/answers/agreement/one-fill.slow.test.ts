@@ -30,8 +30,8 @@ function marksOf(files: InputFile[]) {
   };
 }
 
-// PD stops at 80 %, and TiKV at 95 %. Data may take 79 % of the disks that remain after the loss of one store, so n stores
-// hold 79 % × (n − 1) of one disk. Three stores rebuild nothing, and hold 79 % × 3.
+// PD stops at 75 %, because ext4 reserves 5 %, and TiKV at 95 %. Data may take 74 % of the disks that remain after the loss of one store, so n stores
+// hold 74 % × (n − 1) of one disk. Three stores rebuild nothing, and hold 74 % × 3. A dump has no reserve, which adds five points.
 const table = [
   // stores, fill, survive + simulate + why, --require, size, stores after the order, a finding on low space
   [6, 30, '✓✓✓', 'safe', '✓', 6, false],
@@ -43,7 +43,7 @@ const table = [
   [3, 85, '▲▲▲', 'safe', '✕', 6, true],
   [3, 97, '✕✕✕', 'unsafe', '✕', 6, true],
   [9, 55, '✓✓✓', 'safe', '✓', 9, false],
-  [9, 75, '▲▲▲', 'safe', '✕', 12, false],
+  [9, 73, '▲▲▲', 'safe', '✕', 12, false],
   [9, 99, '✕✕✕', 'unsafe', '✕', 15, true],
 ] as const;
 

@@ -163,7 +163,7 @@ const rare: Readonly<Record<string, Partial<Realistic>>> = {
   },
   'balancing relieves a disk that the repair has filled': {
     isolation: true,
-    fill: 0.54,
+    fill: 0.505,
     tiflash: [0, 1, 2],
     objective: 'host',
     pick: 664768098,

@@ -96,7 +96,7 @@ describe('the room for a repair', () => {
         6,
       );
       const plan = `objectives: { ${objective} }
-observed: { regions: 12000, storeUsed: ${used} GB }
+observed: { regions: 12000, storeUsed: ${used} GB, otherFiles: 0 }
 hardware: { tikv: { disks: [{ path: /d20160, size: 1 TB }, { path: /d20161, size: 1 TB }] } }\n`;
       assert.equal(roomOf(filesOf(exampleTopology({ levels: 'host', tikv, ...apart }), plan)), room);
     });

@@ -59,8 +59,8 @@ function ruleOf({ rules }: AlertsResult, name: string) {
 }
 
 describe('alerts', () => {
-  // Data may take 79 % of a disk, and the placeholder file takes 1 %. A CPU may be 80 % busy.
-  const disks = (shareLeft: number) => 0.79 * shareLeft + 0.01;
+  // Data may take 74 % of a disk, and ext4 and the placeholder file take 6 %. A CPU may be 80 % busy.
+  const disks = (shareLeft: number) => 0.74 * shareLeft + 0.06;
   const limits: [string, readonly InputFile[], Record<string, number>][] = [
     ['a bare topology', bare, { DiskLimit: disks(5 / 6), TiDBCpuLimit: (0.8 * 2) / 3, PlanOutdated: 6 }],
     [
@@ -123,8 +123,8 @@ describe('alerts', () => {
     it(`sets ${name} where size begins to ask for nodes`, () => {
       const at = (share: number) =>
         planned(`workload: { qps: 3000 }\nobserved: { ${key}: ${100 * share} % }`);
-      // `size` adds the placeholder file to a stated fill.
-      const limit = ruleOf(alertsFor(at(0.3)), name).limit - (key === 'storeUsed' ? 0.01 : 0);
+      // `size` adds the placeholder file and ext4's reserve to a stated fill.
+      const limit = ruleOf(alertsFor(at(0.3)), name).limit - (key === 'storeUsed' ? 0.06 : 0);
       const isShort = (share: number) => {
         const answer = sizeLazily(at(share), {});
         const need = answer.ok && answer.result.needs.find((one) => one.component === component);

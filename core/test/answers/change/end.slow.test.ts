@@ -295,8 +295,8 @@ describe('a ✓ for a change', () => {
         );
         assert.deepEqual(worse, []);
       }),
-      // After this scale-in, a repair within the zone fills a disk to 25 % × 3 = 75 %, just below PD's limit.
-      { ...runs(40, 2), endOnFailure: true, examples: [[{ ...usual, ...nine(0.25) }, six]] },
+      // After this scale-in, a repair within the zone fills a disk to 23 % × 3 = 69 %, just below PD's limit.
+      { ...runs(40, 2), endOnFailure: true, examples: [[{ ...usual, ...nine(0.23) }, six]] },
     );
   }).timeout(0);
 });

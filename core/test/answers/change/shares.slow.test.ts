@@ -7,7 +7,7 @@ import { inputFiles } from './written';
 /** A cluster of 3 TB with one listed table. */
 function files(nodes: readonly number[], table: string, sql = '') {
   const topology = nodes.reduce((text, at) => adding('tiflash_servers', `host: 10.0.5.${at}`, text), base);
-  const plan = `workload: { data: 3 TB, tables: [${table}] }\nhardware: { default: { disk: 4 TB }, tiflash: { disk: 500 GB } }`;
+  const plan = `workload: { data: 3 TB, tables: [${table}] }\nobserved: { otherFiles: 0 }\nhardware: { default: { disk: 4 TB }, tiflash: { disk: 500 GB } }`;
   return inputFiles(beside({ 'topology.plan.yaml': plan, ...(sql && { 'policies.sql': sql }) }, topology));
 }
 

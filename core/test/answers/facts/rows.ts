@@ -153,12 +153,12 @@ const goals: Rows = {
   'objectives.restore': { to: '10 min', up: ['size.nodes:tikv', 'design.cost', ...missedObjective] },
   'objectives.p99': { to: '0.1 ms', up: ['design.cost', ...missedObjective] },
   'objectives.headroom': { to: '90 %', up: ['size.nodes:tikv', 'design.cost', ...missedObjective] },
-  // Six stores may be 39 % full for `in-place`, 65 % by default and 79 % for `replace`. These amounts fill about 50 and 70 %.
+  // Six stores may be 37 % full for `in-place`, 61 % by default and 74 % for `replace`. These amounts fill about 50 and 70 %.
   'objectives.repair': [
     { to: 'in-place', beside: { 'workload.data': '4.5 TB' }, up: ['size.nodes:tikv'] },
     { to: 'replace', beside: { 'workload.data': '6.3 TB' }, down: ['size.nodes:tikv'] },
   ],
-  // They may be 53 % full to rebuild a zone. 5.4 TB fill about 60 %.
+  // They may be 49 % full to rebuild a zone. 5.4 TB fill about 60 %.
   'objectives.rebuild': [
     { to: 'zone', beside: { 'workload.data': '5.4 TB' }, up: ['size.nodes:tikv'] },
     { to: 'none', beside: { 'workload.data': '6.3 TB' }, down: ['size.nodes:tikv'] },

@@ -108,7 +108,7 @@ describe('the loss of a zone', () => {
       assert.equal(afterLoss(models, zonesOf(single).slice(0, 1)).quorums.lost.toFixed(2), '0.33');
   });
 
-  // Without one zone, 3 or 5 disks of 1 TB are left, and each may be filled to 79 %.
+  // Without one zone, 3 or 5 disks of 1 TB are left, and each may be filled to 74 %.
   const rows = [
     ['1 TB', true, true],
     ['2.7 TB', true, false],

@@ -37,10 +37,12 @@ export const nameOf = ({ stores, labels, diskBytes, platform }: Ordinary) =>
   `${stores} TiKV of ${Math.round(diskBytes / gib)} GiB, labels ${labels}, ${platform}`;
 
 /** Returns the used space of all TiKV at the limit of `in-place`, and at that of `anywhere`. */
-export function roomByHand({ stores, labels, diskBytes }: Ordinary): [number, number] {
+export function roomByHand({ stores, labels, diskBytes, platform }: Ordinary): [number, number] {
   // TiKV keeps 5 GiB free and 1 GiB in its placeholder file. From 100 GiB on, PD's 80 % less a file of 1 % are the limit.
   const isSmall = diskBytes <= 25 * gib;
-  const usable = isSmall ? diskBytes - 6 * gib : 0.79 * diskBytes;
+  // On machines, ext4 reserves another 5 %.
+  const reserved = platform === 'tiup' ? 0.05 * diskBytes : 0;
+  const usable = (isSmall ? diskBytes - 6 * gib : 0.79 * diskBytes) - reserved;
   const allButOne = Math.max(3, stores - 1);
   if (labels === 'none') return [allButOne * usable, allButOne * usable];
   // Each zone holds one replica, so the smallest decides.

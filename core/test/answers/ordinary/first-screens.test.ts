@@ -45,7 +45,7 @@ describe('the first screens of an ordinary cluster', () => {
     assert.deepEqual(earlyAt(answer.result.horizonMs), [false, false, false]);
   });
 
-  // Three stores hold 79 % of 50 GiB each. Only the third has a stated size, and the other disks are assumed in TB.
+  // Three stores hold 74 % of 50 GiB each. Only the third has a stated size, and the other disks are assumed in TB.
   it('give an amount in one unit', () => {
     const stores =
       '{ host: 10.0.0.1 }, { host: 10.0.0.2 }, { host: 10.0.0.3, config: { raftstore.capacity: 50GiB } }';
@@ -53,7 +53,7 @@ describe('the first screens of an ordinary cluster', () => {
       { path: 'topology.yaml', text: `pd_servers: [{ host: 10.0.1.1 }]\ntikv_servers: [${stores}]\n` },
     ]);
     assert.ok(answer.ok);
-    assert.match(answer.result.holds?.fills?.note ?? '', / 118 GiB on disk/);
+    assert.match(answer.result.holds?.fills?.note ?? '', / 111 GiB on disk/);
   });
 
   for (const [low, text] of [

@@ -17,7 +17,7 @@ const replaced = (files: readonly InputFile[], text: string, by: string) =>
   files.map((file) => ({ ...file, text: file.text.replace(text, by) }));
 
 describe('the room for a repair on six stores in three zones', () => {
-  // A store's repair stays in its zone up to 79 % ÷ 2, and ends up to 79 % × 5/6. A zone's ends up to 79 % × 4/6.
+  // A store's repair stays in its zone up to 74 % ÷ 2, and ends up to 74 % × 5/6. A zone's ends up to 74 % × 4/6.
   for (const [name, files, require, status, hasPrice] of [
     ['35 %', filled(0.35), undefined, 'ok', false],
     ['60 %', filled(0.6), undefined, 'ok', true],
@@ -51,10 +51,10 @@ describe('the room for a repair on six stores in three zones', () => {
     assert.deepEqual([need?.count.mid, need && shownCount(need), answer.result.saving], [6, 9, null]);
   });
 
-  // The other store of the zone gets all until it is at 79 %. Beyond that, five stores share the data of six.
+  // The other store of the zone gets all until it is at 74 %. Beyond that, five stores share the data of six.
   for (const [share, fullest] of [
     [0.35, 0.7],
-    [0.5, 0.79],
+    [0.5, 0.74],
     [0.75, 0.9],
   ] as const)
     it(`takes the fullest disk from ${share} to ${fullest}`, () => {
@@ -109,15 +109,15 @@ describe('the limits of the disks', () => {
     { ...six, diskBytes: 20 * gib },
   ];
   for (const [name, files, fills] of [
-    ['nine stores', filesOf({ ...six, stores: 9 }), [(79 * 2) / 3, (79 * 8) / 9, 79]],
-    ['stores without labels', filesOf({ ...six, labels: 'none' }), [(79 * 5) / 6, 79]],
-    ['isolated zones', filesOf({ ...six, labels: 'isolated' }), [79 / 2, 79]],
+    ['nine stores', filesOf({ ...six, stores: 9 }), [(74 * 2) / 3, (74 * 8) / 9, 74]],
+    ['stores without labels', filesOf({ ...six, labels: 'none' }), [(74 * 5) / 6, 74]],
+    ['isolated zones', filesOf({ ...six, labels: 'isolated' }), [74 / 2, 74]],
     [
       'a PD that refuses other zones',
       replaced(filesOf(six), 'server_configs', '# regionwise: version=v5.0.1\nserver_configs'),
-      [79 / 2, 79],
+      [74 / 2, 74],
     ],
-    ['disks of 20 GiB, of which TiKV reserves 6', filesOf(small), [70 / 2, 70]],
+    ['disks of 20 GiB, of which TiKV reserves 6 and ext4 1', filesOf(small), [65 / 2, 65]],
     ['three stores, which repair nothing', filesOf(three), []],
   ] as const)
     it(`lists those that differ for ${name}`, () => {
@@ -128,11 +128,11 @@ describe('the limits of the disks', () => {
     });
 
   for (const [disk, reserve, usable] of [
-    [1, '0MB', 0.79],
-    [10, '0MB', 7.9],
-    [8, '5GB', 8 - 5 - 1],
-    [15, '5GB', 15 - 5 - 1],
-    [50, '5GB', 0.8 * 50 - 1],
+    [1, '0MB', 0.74],
+    [10, '0MB', 7.4],
+    [8, '5GB', 0.95 * 8 - 5 - 1],
+    [15, '5GB', 0.95 * 15 - 5 - 1],
+    [50, '5GB', 0.75 * 50 - 1],
     [5, '5GB', 0],
   ] as const)
     it(`lets data take ${usable} of ${disk} GiB with a reserve of ${reserve}`, () => {

@@ -46,6 +46,7 @@ function run(files: ReturnType<typeof filesOf>, fail: string) {
 
 describe('the assumed amount of data', () => {
   // Data may take 80 % less the placeholder file of 1 %. Of 10 GiB, TiKV reserves 5, and its placeholder takes 1.
+  // On machines, ext4 reserves another 5 %.
   const disks = [
     [10 * gib, 0.4],
     [100 * gib, 0.79],
@@ -62,7 +63,7 @@ describe('the assumed amount of data', () => {
   const counts = [3, 4, 5, 6, 9, 12];
   for (const [[layout, failures, byCount], count, [bytes, usable]] of eachPair(shares, counts, disks))
     it(`fits the repairs of ${count} stores of ${bytes} bytes, ${layout}`, () => {
-      const limit = usable * (byCount[counts.indexOf(count)] ?? 0);
+      const limit = (usable - (layout === 'Kubernetes' ? 0 : 0.05)) * (byCount[counts.indexOf(count)] ?? 0);
       for (const failure of failures) {
         const { fill } = run(filesOf(layout, count, bytes), failure);
         assert.ok(Math.abs(fill - Math.min(0.6, 0.95 * limit)) < 0.001, `${fill}`);

@@ -41,8 +41,8 @@ describe('the large figures of a simulation', () => {
     [[six], 'zone=z2,host=h11', 0, /^offline \| 50 % \| it has no quorum \| failed$/],
     [[six], 'zone=z2', 1, /^lost-data \| none \| TiKV keeps a majority \| ok$/],
     [[six], 'zone=z2', 2, /^repair \| [\d.]+ h \| assuming [\d.]+ TB \| workload\.sizeOnDisk$/],
-    // Four disks take 20 GB each, up to PD's limit of 80 %. That is two thirds of the 120 GB that were lost.
-    [[six, filled], 'zone=z2', 2, /^repair \| 6[6-9] % \| after /],
+    // Four disks take 15 GB each, until PD stops at 75 %. That is half of the 120 GB that were lost.
+    [[six, filled], 'zone=z2', 2, /^repair \| 5[0-2] % \| after /],
     [[withTiflash(2)], 'machine=10.0.1.7', 0, /^tiflash \| go on \| 1 of 2 TiFlash left$/],
     [[withTiflash(1)], 'zone=z1', 3, /^tiflash \| fail \| 0 of 1 TiFlash left \| warning$/],
     [onS3, 'machine=10.7.0.31', 0, /^tiflash \| go on \| 1 of 2 Write Nodes left$/],

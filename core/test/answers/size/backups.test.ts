@@ -125,8 +125,8 @@ hosts: { ${[1, 2].map((at) => `10.0.1.${at}: { disks: [{ size: ${disk}, bandwidt
   it('is met with the disks that the answer asks for', () => {
     const [, disk = ''] =
       /grow the 2 smallest TiKV disks to (.*)\.$/.exec(`${sized(withSmall('600 GB')).cure?.title}`) ?? [];
-    // 900 GB ÷ 79 %.
-    assert.equal(disk, '1.2 TB');
+    // 900 GB ÷ 74 %.
+    assert.equal(disk, '1.3 TB');
     assert.equal(sized(withSmall(disk)).outcome.status, 'ok');
   });
 

@@ -133,8 +133,8 @@ ${[1, 2, 3]
         answer.result.figures.find((figure) => figure.name === name && figure.scope === scope)?.value;
       assert.equal(value('storage.capacity', 'cluster'), 3 * 1024 * gib);
       assert.equal(value('storage.capacity', '10.0.1.1:20161'), 512 * gib);
-      // 600 of 1,024 GiB are 59 %; with a headroom of 20 % that is 73 %, or 74 % where the placeholder file is not measured.
-      assert.equal(value('tikv.diskUse', 'tikv')?.toFixed(2), title === 'by the plan' ? '0.74' : '0.73');
+      // 600 of 1,024 GiB are 59 %; with a headroom of 20 % that is 73 %, or 79 % with the 6 % of ext4 and the placeholder file.
+      assert.equal(value('tikv.diskUse', 'tikv')?.toFixed(2), title === 'by the plan' ? '0.79' : '0.73');
     });
   }
 });

@@ -25,7 +25,7 @@ function sized(...args: Parameters<typeof filesOf>) {
 describe('the curve of the limit that decides', () => {
   for (const [workload, title, month] of [
     ['data: 1 TB, growth: 10 GB/day', 'Fullest TiKV disk after one machine is lost', 2],
-    ['data: 1 TB, growth: 1 GB/day', 'Fullest TiKV disk after one machine is lost', 15],
+    ['data: 1 TB, growth: 1 GB/day', 'Fullest TiKV disk after one machine is lost', 11],
     [
       'data: 10 GB, qps: 20000, qpsGrowth: 200 %/year, costPerQuery: simple',
       'Use of CPU on the busiest TiDB after one machine is lost',
@@ -46,8 +46,8 @@ describe('the curve of the limit that decides', () => {
 
   for (const [data, sentence] of [
     ['1.3 TB', /today, .* is at 7\d(\.\d)?\s%\. Data may fill/],
-    ['1.6 TB', / needs 8\d(\.\d)?\s%\sfor the repair, but PD stops filling a disk at 80\s%/],
-    ['2 TB', / needs 1\d\d\s%\sfor the repair, but PD stops filling a disk at 80\s%/],
+    ['1.6 TB', / needs 8\d(\.\d)?\s%\sfor the repair, but PD stops filling a disk at 75\s%\s\(80\s%\sless/],
+    ['2 TB', / needs 1\d\d\s%\sfor the repair, but PD stops filling a disk at 75\s%\s\(80\s%\sless/],
   ] as const)
     it(`${data}: claims no fill that PD would not reach`, () => {
       assert.match(sized(`data: ${data}`).curve?.sentence ?? '', sentence);

@@ -47,7 +47,7 @@ describe('dates of a sizing', () => {
       assert.equal(row?.date, dateAfter('2027-01-15', row?.month ?? null));
     // The room for a repair runs out first. Its last day is the only one on the first screen.
     const month = render(printMonth(addDays('2027-01-15', additions[0]?.daysLeft ?? 0)), 'en');
-    assert.match(month, /^(?:February|March) 2031$/);
+    assert.match(month, /^(?:November|December) 2030$/);
     for (const text of [outcome.headline, answer.result.answer, bottleneck?.sentence, additions[0]?.sentence])
       assert.match(text ?? '', new RegExp(`(?:before|From) ${month}`));
     assert.equal(bottleneck?.date, dateAfter('2027-01-15', bottleneck?.month ?? null));

@@ -17,7 +17,7 @@ function sized(workload: string, more = '', text = exampleTopology(nine)) {
   return answer.result;
 }
 
-// After the loss of its neighbour a store holds 30 % of the data and 1.5 logs of 10.7 GB. It may fill 79 % of its disk.
+// After the loss of its neighbour a store holds 30 % of the data and 1.5 logs of 10.7 GB. It may fill 74 % of its disk.
 describe('the headline of size on disks', () => {
   const compute = serverAt(
     '10.0.7.3',
@@ -26,14 +26,14 @@ describe('the headline of size on disks', () => {
   const write = (host: string) => serverAt(host, 'config: { flash.disaggregated_mode: tiflash_write }');
   const onS3 = exampleTopology({ ...nine, tiflash: [write('10.0.7.1'), write('10.0.7.2'), compute] });
   const rows = [
-    ['data: 2 TB', '', 'unknown: Each store needs a disk of at least 780 GB'],
-    ['data: 2 TB, growth: 100 %/year', '', 'unknown: Each store needs a disk of at least 1.54 TB'],
-    ['data: 20 TB', '', 'unknown: Each store needs a disk of at least 7.62 TB, more than the advised 4 TB'],
+    ['data: 2 TB', '', 'unknown: Each store needs a disk of at least 833 GB'],
+    ['data: 2 TB, growth: 100 %/year', '', 'unknown: Each store needs a disk of at least 1.65 TB'],
+    ['data: 20 TB', '', 'unknown: Each store needs a disk of at least 8.13 TB, more than the advised 4 TB'],
     // PD and TiDB take room on 10.0.1.1, so the other stores of its zone hold more, also of the Raft logs.
     [
       'data: 2 TB',
       'hosts: { 10.0.1.1: { disk: 1 TB } }',
-      'unknown: 10.0.1.2:20160 needs a disk of at least 851 GB',
+      'unknown: 10.0.1.2:20160 needs a disk of at least 909 GB',
     ],
     ['data: 2 TB', disks('1 TB'), 'unknown: The data fits, but the load of TiDB and TiKV is unknown'],
     ['data: 2 TB, growth: 0, qps: 0', disks('1 TB'), 'ok: The nodes are enough for 12 months'],

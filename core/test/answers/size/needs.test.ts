@@ -67,7 +67,7 @@ describe('TiKV stores needed', () => {
   const rows: readonly (readonly [why: string, shape: Shape, plan: string, count: number])[] = [
     // Three copies on three stores: nothing is rebuilt.
     ['three replicas fill three stores', { tikv: 3 }, used(0.7), 3],
-    // 4 × 0.7 = 2.8 TB; three that are left take 3 × 0.79 = 2.37, four 3.16.
+    // 4 × 0.7 = 2.8 TB; three that are left take 3 × 0.74 = 2.22, four 2.96.
     ['a lost store of four is rebuilt on the others', { tikv: 4 }, used(0.7), 5],
     [
       'nothing has to be rebuilt where nothing may fail',
@@ -88,7 +88,7 @@ describe('TiKV stores needed', () => {
       `objectives: { survive: zone }\n${used(0.5)}`,
       6,
     ],
-    // 6 × 0.6 = 3.6 TB on 4 × 0.79 = 3.16: too little; with nine stores six are left.
+    // 6 × 0.6 = 3.6 TB on 4 × 0.74 = 2.96: too little; with nine stores six are left.
     ['a fuller one', { tikv: 6, zones: 3 }, `objectives: { rebuild: zone }\n${used(0.6)}`, 9],
     // Each zone has one copy, 1.2 TB; a single store of a zone cannot take that alone.
     [
@@ -150,7 +150,8 @@ describe('nodes for the CPU', () => {
 
 describe('the bottleneck', () => {
   const rows: readonly (readonly [plan: string, scope: string, resource: string, month: number | null])[] = [
-    [`workload: { growth: 20 %/year }\n${used(0.7)}`, 'tikv', 'disk-space', 8],
+    // 70 % reach 74 % after ln(74 / 70) / ln(1.2) years, which is in the fourth month.
+    [`workload: { growth: 20 %/year }\n${used(0.7)}`, 'tikv', 'disk-space', 4],
     [`workload: { growth: 1 %/year }\n${used(0.7)}`, 'tikv', 'disk-space', null],
     [`workload: { qps: 100 }\n${used(0.7, ', qps: 100, tidbCpu: 90 %, tikvCpu: 85 %')}`, 'tidb', 'cpu', 0],
     [`workload: { data: 50 GB }\nobserved: { regions: 3e6 }\n${machines}`, 'tikv', 'regions', 0],

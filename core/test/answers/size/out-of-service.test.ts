@@ -20,6 +20,7 @@ function sized(states: Readonly<Record<string, string>>, workload: string) {
   );
   const plan = `workload: { qps: 100, ${workload} }
 hardware: { default: { cpu: 16, memory: 64 GiB, disk: 1 TB } }
+observed: { otherFiles: 0 }
 formulas: { compression_ratio: 0.5, space_amplification: 1 }\n`;
   const files = [
     { path: 'a.yaml', text: topology },

@@ -14,7 +14,7 @@ function sized(...args: Parameters<typeof filesOf>) {
 }
 
 describe('surviving and rebuilding, on six stores of 2 TB that are 55 % full', () => {
-  // Each remaining disk holds 79 % × 2 TB = 1.58 TB. In place, one disk takes all that its zone held.
+  // Each remaining disk holds 74 % × 2 TB = 1.48 TB. In place, one disk takes all that its zone held.
   for (const [objectives, disks, mark] of [
     ['survive: zone', 5, '✓'],
     ['survive: zone, rebuild: host', 5, '✓'],
@@ -28,7 +28,7 @@ describe('surviving and rebuilding, on six stores of 2 TB that are 55 % full', (
   ] as const)
     it(`hold as much as ${disks} disks with ${objectives}`, () => {
       const { holds, outcome } = sized(objectives);
-      assert.ok(Math.abs((holds.usedBytes ?? 0) / (disks * 1.58e12) - 1) < 0.01, `${holds.usedBytes}`);
+      assert.ok(Math.abs((holds.usedBytes ?? 0) / (disks * 1.48e12) - 1) < 0.01, `${holds.usedBytes}`);
       assert.equal(statusMarks[outcome.status], mark);
     });
 
@@ -51,12 +51,12 @@ describe('surviving and rebuilding, on six stores of 2 TB that are 55 % full', (
 });
 
 describe('a zone that stays down', () => {
-  // The other two zones reach 80 % from 53 %. With isolation-level, n stores in a zone may fill to 79 % × (n − 1) / n.
+  // The other two zones reach 75 % from 50 %. With isolation-level, n stores in a zone may fill to 74 % × (n − 1) / n.
   for (const [objectives, percent, perZone, isNamed, namesIsolation] of [
     ['survive: zone', 45, 2, false, false],
     ['survive: zone', 55, 2, true, false],
-    ['survive: zone', 57, 4, true, true],
-    ['survive: zone', 62, 4, true, false],
+    ['survive: zone', 53, 4, true, true],
+    ['survive: zone', 58, 4, true, false],
     // Three stores cannot rebuild a zone.
     ['survive: zone', 70, 1, false, false],
     ['survive: zone, rebuild: zone', 55, 2, false, false],
@@ -105,10 +105,10 @@ describe('a share of six disks of unknown size', () => {
       ...file,
       text: file.text.replace('qps: 1000', `qps: 1000, ${keys}`),
     }));
-  // The limit is 65.8 %. At 40 % a year, 55 % reach it after ln(65.8 / 55) / ln(1.4) years, which is in the seventh month.
+  // The limit is 61.7 %. At 40 % a year, 55 % reach it after ln(61.7 / 55) / ln(1.4) years, which is in the fifth month.
   for (const [percent, keys, mark, month] of [
     [55, 'growth: 10 %', '✓', undefined],
-    [55, 'growth: 40 %', '▲', 7],
+    [55, 'growth: 40 %', '▲', 5],
     [55, 'growth: 10 GB/day', '?', undefined],
     [72, 'growth: 10 GB/day', '✕', 0],
     [72, 'data: 3 TB', '✕', 0],

@@ -114,7 +114,7 @@ describe('the amount of a history', () => {
     ['a quarter above an imported one', csv(['used']), `4 TB${imported}`, false, /^refused/],
     [
       'a fifth below an imported one',
-      csv(['used'], (ago) => 6400 - 3 * ago),
+      csv(['used'], (ago) => 6270 - 3 * ago),
       `7.8 TB${imported}`,
       false,
       /^ok: The planned order can wait/,

@@ -5,7 +5,7 @@ import { render } from '#core/base/messages/message';
 import { addDays } from '#core/base/units/day';
 import { updateImport } from '#core/commands/import/update';
 
-// Six stores of 2 TB can repair the loss of one up to 79 % × 5 × 2 TB = 7.9 TB.
+// Six stores of 2 TB can repair the loss of one up to 74 % × 5 × 2 TB = 7.4 TB.
 const topology = readFileSync('samples/quarterly/topology.yaml', 'utf8');
 const disks = 'hardware:\n  tikv: { disk: 2 TB }\n';
 const today = '2027-03-01';
@@ -105,7 +105,7 @@ describe('an update with a history', () => {
       7010,
       20,
       5200,
-      'warning Add 3 TiKV by 14 April 2027 | The data grew faster than expected',
+      'warning Add 3 TiKV by 20 March 2027 | The data grew faster than expected',
     ],
     [
       `sizeOnDisk: 5 TB\n${measuredRate(20)}`,
@@ -119,7 +119,7 @@ describe('an update with a history', () => {
       7010,
       20,
       5100,
-      'warning Add 3 TiKV by 14 April 2027 | The plan file expects too little data',
+      'warning Add 3 TiKV by 20 March 2027 | The plan file expects too little data',
     ],
   ] as const)
     it(`says “${verdict}”`, () => {
@@ -179,11 +179,11 @@ describe('an update with a history', () => {
 });
 
 describe('an update whose export lacks the available space', () => {
-  // Five points of the six disks are 600 GB, so the limit of 7.9 TB is near from 7.3 TB on.
+  // Five points of the six disks are 600 GB, so the limit of 7.4 TB is near from 6.8 TB on.
   for (const [gb, observed, isNoted, isAssumed] of [
-    [7000, '', false, true],
-    [7400, '', true, true],
-    [7400, 'observed: { otherFiles: 0 }\n', false, false],
+    [6500, '', false, true],
+    [6900, '', true, true],
+    [6900, 'observed: { otherFiles: 0 }\n', false, false],
   ] as const)
     it(`${isAssumed ? 'names' : 'does not name'} the file system’s share at ${gb} GB`, () => {
       const { notes, assumptions } = update(

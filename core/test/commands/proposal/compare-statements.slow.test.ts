@@ -46,14 +46,11 @@ describe('a comparison of layouts', () => {
   });
 
   it('says in the row why three regions have less room on the same stores', () => {
-    // One store takes the replicas of the other one in its region, so each may fill half of 79 %.
+    // One store takes the replicas of the other one in its region, so each may fill half of 74 %.
     const row = compareTable(compared('layout three-regions'), 'en').rows.find(
       ({ title }) => title === 'Room for data',
     );
-    assert.match(
-      String(row?.cells[1]),
-      /may fill only to (39|40)\s%\. .*rebuilt within its region, on 1 TiKV/,
-    );
+    assert.match(String(row?.cells[1]), /may fill only to 37\s%\. .*rebuilt within its region, on 1 TiKV/);
   });
 
   for (const [edit, id] of [

@@ -77,11 +77,11 @@ describe('the effect of an edit', () => {
     it(`has a reason for ${JSON.stringify(edit)}`, () =>
       assert.match(effectOf(start, { ...start, ...edit })?.reasons.join(' ') ?? '', reason));
 
-  // A disk of 2 TB takes 1.58 TB. With room to repair one, 9 disks hold 8 × 1.58 = 12.64 TB, and 6 hold 7.9 TB. Three
-  // cannot repair, and hold 4.74 TB. With isolated zones, each zone keeps a disk free: 9 hold 9.48 TB, and 6 hold 4.74 TB.
+  // A disk of 2 TB takes 1.48 TB. With room to repair one, 9 disks hold 8 × 1.48 = 11.84 TB, and 6 hold 7.4 TB. Three
+  // cannot repair, and hold 4.44 TB. With isolated zones, each zone keeps a disk free: 9 hold 8.88 TB, and 6 hold 4.44 TB.
   const isolated = { isolation: 'zone' };
   const rows: readonly (readonly [before: Partial<Shape>, edit: Partial<Shape>, label?: string])[] = [
-    [{}, { disk: 1000 }, '▲ room 12.6 → 6.3 TB on disk'],
+    [{}, { disk: 1000 }, '▲ room 11.8 → 5.9 TB on disk'],
     [{ plan: 'workload: { innodbSize: 1 TB }' }, { disk: 1000 }, '▲ 50 % less room'],
     [{}, { key: 'location-label', stores: 6 }, '✕ one lost zone takes data offline'],
     // After the loss of one TiDB, one is left instead of two.
@@ -89,7 +89,7 @@ describe('the effect of an edit', () => {
     [{ stores: 6 }, { replicas: 5 }, '▲ 40 % less room · now survives two lost stores'],
     [{}, { disk: 2100 }],
     [isolated, { stores: 10 }, '▲ holds no more data'],
-    [{}, { stores: 12 }, '✓ room 12.6 → 17.3 TB on disk · costs 20 % more'],
+    [{}, { stores: 12 }, '✓ room 11.8 → 16.2 TB on disk · costs 20 % more'],
     [{}, { plan: 'formulas: { compression_ratio: 0.2 }' }],
     [{}, { price: 0.5 }, '✓ costs 50 % less'],
     // Two of three leaders are a round trip away. A write takes 3.5 trips to a leader, and one to a majority.
@@ -108,11 +108,11 @@ describe('the effect of an edit', () => {
     [{ tidb: 1 }, { pd: 2 }, '✕ one lost machine stops PD'],
     [{ plan: 'objectives: { survive: zone }' }, { pd: 2 }, '✕ one lost machine stops service'],
     [{}, { pd: 2, stores: 6 }, '✕ one lost machine stops service'],
-    [{ stores: 3 }, { stores: 6 }, '✓ room 4.7 → 7.9 TB on disk · costs 33 % more'],
+    [{ stores: 3 }, { stores: 6 }, '✓ room 4.4 → 7.4 TB on disk · costs 33 % more'],
     [{ stores: 6 }, { stores: 3 }, '▲ 40 % less room · cannot repair a lost store'],
     [{ ...isolated, stores: 3 }, { stores: 6 }, '✓ 100 % more room, or automatic repair'],
     [{ ...isolated, stores: 3 }, { stores: 6, disk: 1000 }, '✓ now repairs a lost store · costs 33 % more'],
-    [{}, isolated, '▲ room 12.6 → 9.4 TB on disk'],
+    [{}, isolated, '▲ room 11.8 → 8.8 TB on disk'],
     [{ plan: 'workload: { sizeOnDisk: 7 TB }' }, { disk: 1000 }, '▲ not enough capacity · 50 % less room'],
     [{ plan: 'workload: { sizeOnDisk: 10 TB }' }, { disk: 1000 }, '▲ not enough capacity · 50 % less room'],
   ];
@@ -154,7 +154,7 @@ describe('one yardstick', () => {
       ({ holds }) => holds?.usedBytes ?? 0,
     );
     assert.deepEqual(
-      held.map((bytes) => Math.round(bytes / (2e12 * 0.79))),
+      held.map((bytes) => Math.round(bytes / (2e12 * 0.74))),
       [9, 12],
     );
   });
@@ -180,7 +180,7 @@ describe('one yardstick', () => {
     const room = answer.result.outcome.conditions.find(({ what }) => what === 'room');
     assert.match(
       `${room?.status} ${room?.reason}`,
-      /^unknown .*fits in 9\.4 TB on disk, or 7\.9 TB with automatic repair\. The room was 14\.2 TB, or 12\.6 TB/,
+      /^unknown .*fits in 8\.8 TB on disk, or 7\.4 TB with automatic repair\. The room was 13\.3 TB, or 11\.8 TB/,
     );
   });
 });

@@ -27,7 +27,7 @@ const filesOf = (used: number) =>
     'topology.yaml': topology,
     'topology.plan.yaml': `asOf: 2027-01-04
 workload: { growth: 40 %/year, qps: 2000 }
-observed: { storeUsed: ${used} % }
+observed: { storeUsed: ${used} %, otherFiles: 0 }
 hardware: { default: { cpu: 16, memory: 64 GiB, disk: 2 TB } }
 hosts: { ${hosts.join(', ')} }
 prices: { node: 100 USD/month }

@@ -163,11 +163,11 @@ describe('a new index in a proposal', () => {
 });
 
 describe('nodes on order', () => {
-  const plan = `asOf: ${today}\nworkload: { sizeOnDisk: 7.6 TB, growthOnDisk: 9 GB/day, qps: 6000 }\n${hardware()}`;
+  const plan = `asOf: ${today}\nworkload: { sizeOnDisk: 7.1 TB, growthOnDisk: 9 GB/day, qps: 6000 }\n${hardware()}`;
   const ordered = filesOf(plan, { stores: 9, newHost: (n) => `new-tikv-${n}.invalid` });
 
   it('must serve when the running stores reach their limit', () => {
-    // Five stores hold 5 × 2 TB × 79 % = 7.9 TB, which is 33 days away.
+    // Five stores hold 5 × 2 TB × 74 % = 7.4 TB, which is 33 days away.
     const { outcome, onOrder } = resultOf(size(ordered, { today }));
     assert.deepEqual([outcome.status, onOrder?.neededBy], ['ok', '2027-02-06']);
   });

@@ -350,7 +350,7 @@ describe('following the advice of size gives a ✓', () => {
     const sql = `CREATE PLACEMENT POLICY p LEADER_CONSTRAINTS="[+zone=z1]" FOLLOWERS=2;
 ALTER RANGE global PLACEMENT POLICY=p;`;
     const remediesFor = (repair: string) => {
-      const plan = `workload: { data: 6 TB, qps: 1k }\nobjectives: { survive: zone, repair: ${repair} }`;
+      const plan = `workload: { data: 6 TB, qps: 1k }\nobserved: { otherFiles: 0 }\nobjectives: { survive: zone, repair: ${repair} }`;
       const { workspace, cluster } = asked(filesOfShape({ tikv: [2, 2, 2], sql }, plan));
       return toEnd(new WhatIf(workspace, cluster, { language }).remedying());
     };

@@ -147,14 +147,14 @@ describe('the answer of size', () => {
       ['unknown', 'ok'],
     );
     assert.deepEqual(
-      sized('sizeOnDisk: 9 TB').remedies.map(({ status }) => status),
+      sized('sizeOnDisk: 8.4 TB').remedies.map(({ status }) => status),
       ['unknown', 'unknown', 'unknown'],
     );
   });
 
-  // After a repair, five stores hold 6.65 TB of their usable 7.9 TB. At 60 % a year, that factor of 1.19 takes 4.4 months.
+  // After a repair, five stores hold 6.23 TB of their usable 7.4 TB. At 60 % a year, that factor of 1.19 takes 4.4 months.
   it('dates the shortage for a faster growth', () => {
-    // ln(7.9 / 6.65) / ln(1.6) is 4.4 months, which is rounded down.
-    assert.match(sized('sizeOnDisk: 6.65 TB, qps: 1k, growth: 40 %').ifFaster ?? '', /60 % .* month 4/);
+    // ln(7.4 / 6.23) / ln(1.6) is 4.4 months, which is rounded down.
+    assert.match(sized('sizeOnDisk: 6.23 TB, qps: 1k, growth: 40 %').ifFaster ?? '', /60 % .* month 4/);
   });
 });

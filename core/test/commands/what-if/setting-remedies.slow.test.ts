@@ -92,7 +92,7 @@ describe('the settings that enlarge a stored byte', () => {
   });
 
   it('are reset by the first remedy if they cause the shortage', () => {
-    // 900 GB do not fit into 79 % of 1 TB, but 40 % of them do.
+    // 900 GB do not fit into 74 % of 1 TB, but 40 % of them do.
     const [first] = sized({ tikv: noCompression, plan: 'workload: { data: 900 GB }' }).remedies;
     assert.deepEqual(first?.changes, [
       { key: 'rocksdb.defaultcf.bottommost-level-compression', value: 'zstd', role: 'tikv' },

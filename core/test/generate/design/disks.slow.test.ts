@@ -66,11 +66,11 @@ catalogue: [{ name: large, cpu: 48, memory: 192 GiB, disk: 8 TB }]
       answer = answerTo(plan);
     });
 
-    it('offers six, which rebuild a machine up to half of the limit of 79 %, and which size accepts', () => {
+    it('offers six, which rebuild a machine up to half of the limit of 74 %, and which size accepts', () => {
       const [nine] = shownDesigns(answer.result);
       const six = answer.result.designs.at(-1);
       assert.deepEqual([nine?.nodes[0]?.count, six?.name, six?.nodes[0]?.count], [9, 'fewer-stores', 6]);
-      assert.ok(Math.abs((six?.repair?.maxFill ?? 0) - 0.79 / 2) < 0.01);
+      assert.ok(Math.abs((six?.repair?.maxFill ?? 0) - 0.74 / 2) < 0.01);
       const { status, has, needs } = sizeRow(answer.files.at(-1) ?? []);
       assert.deepEqual([status, has, needs], ['ok', '6', '6']);
     });

@@ -126,8 +126,8 @@ describe('the labels of the chips', () => {
   it('name the values that are in use', () => {
     const labels = (plan: string) => chipsIn(planned(plan)).map(({ label }) => label);
     assert.deepEqual(labels('').filter(Boolean).slice(1, 3), [
-      // 95 % of 79 % / 2, because one store of a zone must take the replicas of the other.
-      'disks 37.5 % full',
+      // 95 % of 74 % / 2, because one store of a zone must take the replicas of the other.
+      'disks 35.1 % full',
       'TiKV with 16 cores, 64 GB',
     ]);
     const sized = labels('workload: { data: 1 TB, qps: 9k }\nhardware: { tikv: { cpu: 24 } }\n');

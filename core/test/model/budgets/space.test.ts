@@ -58,56 +58,56 @@ describe('the space budget of a store', () => {
       zones(4),
       plan(),
       0,
-      'ok 1000: data 250, old-versions 50, raft-log 11, repair 104, reserve 210',
+      'ok 1000: data 250, old-versions 50, raft-log 11, repair 104, reserve 260',
     ],
     [
       'a year later',
       zones(4),
       plan(),
       12,
-      'failed 1000: data 500, old-versions 100, raft-log 11, repair 204, reserve 210',
+      'failed 1000: data 500, old-versions 100, raft-log 11, repair 204, reserve 260',
     ],
     [
       'two in a zone',
       zones(2),
       plan(),
       0,
-      'failed 1000: data 500, old-versions 100, raft-log 11, repair 611, reserve 210',
+      'failed 1000: data 500, old-versions 100, raft-log 11, repair 611, reserve 260',
     ],
     [
       'one in a zone',
       zones(1),
       plan('', '2 TB'),
       0,
-      'ok 2000: data 1000, old-versions 200, raft-log 11, repair 0, reserve 420',
+      'ok 2000: data 1000, old-versions 200, raft-log 11, repair 0, reserve 520',
     ],
     [
       'a lost zone that stays lost',
       zones(4),
       plan(zone),
       0,
-      'ok 1000: data 250, old-versions 50, raft-log 11, repair 104, reserve 210',
+      'ok 1000: data 250, old-versions 50, raft-log 11, repair 104, reserve 260',
     ],
     [
       'a lost zone that is rebuilt',
       zones(4, ''),
       plan(zone).replace('survive', 'rebuild'),
       0,
-      'ok 1000: data 250, old-versions 50, raft-log 11, repair 155, reserve 210',
+      'ok 1000: data 250, old-versions 50, raft-log 11, repair 155, reserve 260',
     ],
     [
       'no failure',
       zones(4),
       plan('objectives: { survive: none, headroom: 30 % }'),
       0,
-      'ok 1000: data 250, old-versions 50, raft-log 11, repair 0, reserve 310',
+      'ok 1000: data 250, old-versions 50, raft-log 11, repair 0, reserve 360',
     ],
     [
       'an unknown disk',
       zones(4),
       `workload: { data: 2 TB }\n${measured}`,
       0,
-      'unknown null: data 250, old-versions 50, raft-log 11, repair 104, reserve 110',
+      'unknown null: data 250, old-versions 50, raft-log 11, repair 104, reserve 146',
     ],
     ['unknown data', zones(4), 'hardware: { tikv: { disk: 1 TB } }', 0, 'unknown 1000: '],
     [
@@ -127,7 +127,7 @@ describe('the space budget of a store', () => {
     const store = 'data 250, old-versions 50, raft-log 11, repair 0';
     assert.equal(
       budgetOf('10.0.1.1:2379', exampleTopology({ levels: 'host', tikv }), text),
-      `ok 2000: data 1, temporary 130, ${store}, ${store}, reserve 420`,
+      `ok 2000: data 1, temporary 130, ${store}, ${store}, reserve 520`,
     );
   });
 
@@ -146,7 +146,7 @@ describe('the space budget of a store', () => {
       const stores = answer.result.needs.find(({ component }) => component === 'tikv');
       return [stores?.short !== null, findings.some(({ code }) => code === 'resources/low-space')];
     };
-    // A store holds 731 of the usable 790 GB, and a TiDB 130 GB.
+    // A store holds 731 of the usable 740 GB, and a TiDB 130 GB.
     assert.deepEqual(answers(['10.0.8.1', '10.0.8.2']), [false, false]);
     assert.deepEqual(answers(['10.0.1.1', '10.0.2.1']), [true, true]);
   });

@@ -23,9 +23,9 @@ describe('the large figures of size', () => {
     // Nine disks of 2 TB hold 18 TB.
     [
       'a stated fill',
-      `${hardware}workload: { sizeOnDisk: 9 TB }`,
+      `${hardware}workload: { sizeOnDisk: 8.1 TB }`,
       0,
-      /^Disks \| 50 % \| full \| of 2 TB per TiKV$/,
+      /^Disks \| 45 % \| full \| of 2 TB per TiKV$/,
     ],
     [
       'disks above PD’s limit',

@@ -33,7 +33,7 @@ describe('the first screen of size', () => {
       'all is known',
       `workload: { data: 2 TB }\n${hardware}`,
       '',
-      /^64 GiB, caches 5 % of the data, 3\d % of 2 TB, limit 59 %$/,
+      /^64 GiB, caches 5 % of the data, 3\d % of 2 TB, limit 55 %$/,
     ],
     [
       'the data is unknown',
@@ -46,7 +46,7 @@ describe('the first screen of size', () => {
       'both are too small',
       `workload: { data: 5 TB }\n${hardware}`,
       cache,
-      /^✕ 11\d % of 64 GiB needed, ✕ 8\d % of 2 TB, limit 59 %$/,
+      /^✕ 11\d % of 64 GiB needed, ✕ 8\d % of 2 TB, limit 55 %$/,
     ],
   ] as const) {
     it(`has TiKV's memory and disk where ${what}`, () => {
@@ -55,7 +55,7 @@ describe('the first screen of size', () => {
     });
   }
 
-  // Four disks of 2 TB may hold 3 × 2 TB × 79 % = 4.7 TB. Two TiDB of 16 cores serve about 9,000 QPS after a loss.
+  // Four disks of 2 TB may hold 3 × 2 TB × 74 % = 4.4 TB. Two TiDB of 16 cores serve about 9,000 QPS after a loss.
   // biome-ignore format: a table
   for (const [workload, id, isShown] of [
     ['sizeOnDisk: 1 TB', 'limit', false],

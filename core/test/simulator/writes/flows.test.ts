@@ -80,7 +80,7 @@ describe('writes to a table', () => {
       assert.equal(writes.hot !== null, isHot);
     });
 
-  it('fill each of three disks to 80 % at half their rate', () => {
+  it('fill each of three disks to 75 % at half their rate', () => {
     const { series, writes } = simulated({
       stores: 3,
       disk: 'size: 100 GB, bandwidth: 2 GB/s',
@@ -88,7 +88,7 @@ describe('writes to a table', () => {
       scenario: 'events: [{ at: 0 s, do: write, table: t, rate: 2 MB/s, for: 3 h }]\nuntil: 240 h',
       formulas: 'raft_log: 0 B',
     });
-    const roomBytes = (0.8 - (series[0]?.fullest ?? 0)) * 100e9;
+    const roomBytes = (0.75 - (series[0]?.fullest ?? 0)) * 100e9;
     // The shortest step fills 0.1 % of a disk.
     assertNear(writes.lowSpaceMs, (1000 * roomBytes) / 1e6, 0.1e9 / roomBytes);
   });

@@ -21,6 +21,7 @@ ${zones.map((zone) => store(zone, 1) + store(zone, 2)).join('')}`;
 /** Six disks of 2 TB hold 6.6 TB, so they have no room for the copies of a lost zone. */
 const plan = `workload: { sizeOnDisk: 6.6 TB, qps: 25000, costPerQuery: simple, growth: 1 %/month }
 objectives: { survive: zone, rebuild: zone }
+observed: { otherFiles: 0 }
 hardware:
   default: { cpu: 16, memory: 64 GiB, disk: 500 GB }
   tikv: { disk: 2 TB }
@@ -39,7 +40,7 @@ workload:
   events:
     - { name: Archive, from: ${inDays(270)}, sizeOnDisk: 2 TB }
     - { name: Sale, from: ${inDays(310)}, until: ${inDays(311)}, qps: 3x }
-observed: { qps: 20000, tidbCpu: 40 %, tikvCpu: 15 % }
+observed: { qps: 20000, tidbCpu: 40 %, tikvCpu: 15 %, otherFiles: 0 }
 objectives: { leadTime: 6 weeks }
 ${plan.slice(plan.indexOf('hardware:'))}`;
 
@@ -164,7 +165,7 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
     await click(button('Add an event…'), field('First day'));
     await field('Name').fill('Billing moves in');
     await field('First day').fill(inDays(87));
-    await field('Data').fill('2 TB');
+    await field('Data').fill('1 TB');
     await field('Size of a TiKV disk').fill('2 TB');
     await workbench.screenshot('fresh-event');
     await saveForm();

@@ -22,20 +22,20 @@ describe('a time that depends on the amount of data', () => {
 
   const run = (line: string) => desk.run(line.split(' ')).out;
 
-  // Four disks of 1.5 TB are assumed to be 56.3 % full: 95 % of the 79 % × 3/4 that the repair of one allows.
+  // Four disks of 1.5 TB are assumed to be 52.7 % full: 95 % of the 74 % × 3/4 that the repair of one allows.
   for (const [line, assumed, stated] of [
     ['compare a b', /1 step\n/, /1 step, about/],
     [
       'change a b',
-      /^. The change takes 1 step, with no downtime.*Time: [^\n]*assuming 3.4 TB on disk/s,
+      /^. The change takes 1 step, with no downtime.*Time: [^\n]*assuming 3.2 TB on disk/s,
       /^. The change takes 1 step, about/,
     ],
     [
       'simulate a --fail machine=10.0.3.1',
-      /done after .*The time to move data is an estimate, assuming 3.4 TB on disk/s,
+      /done after .*The time to move data is an estimate, assuming 3.2 TB on disk/s,
       /done after/,
     ],
-    ['survive a', /Outage in an average year.*assuming 3.4 TB on disk/s, /Outage in an average year/],
+    ['survive a', /Outage in an average year.*assuming 3.2 TB on disk/s, /Outage in an average year/],
   ] as const)
     it(`is left out or names the assumed amount in “${line}”`, () => {
       desk.write({ 'a/topology.plan.yaml': failures });

@@ -129,8 +129,16 @@ const rows: readonly Row[] = [
       'more.yaml': larger,
     },
     ['more.yaml'],
-    { 'topology.plan.yaml': /tikv: 3.*storeUsed: 600 GiB/s },
+    { 'topology.plan.yaml': /tikv: 3.*storeUsed: 600 GiB.*otherFiles: 0/s },
   ],
+  ...[340, 390].map(
+    (freeGib): Row => [
+      `${400 - freeGib} GiB of other files in today’s dump`,
+      { 'today/state/store.json': stores('Up', 'Up', 'Up').replaceAll('400GiB', `${freeGib}GiB`) },
+      addTikv,
+      { 'topology.plan.yaml': new RegExp(`otherFiles: ${400 - freeGib} GiB`) },
+    ],
+  ),
   [
     'a second topology and today’s policies',
     { ...policies, 'more.yaml': larger },
@@ -249,19 +257,8 @@ describe('compare --output', () => {
       assert.equal(statSync(at(`wanted/${path}`)).mode & 0o777, mode);
   });
 
-  const unwritable = {
-    'one of the stores': stores('Up', 'Up', 'Up', 'Up'),
-    'other data on the disks': stores('Up', 'Up', 'Up').replaceAll('400GiB', '340GiB'),
-    'other data on 1 % of the disks': stores('Up', 'Up', 'Up').replaceAll('400GiB', '390GiB'),
-  };
-  for (const [what, dump] of Object.entries(unwritable))
-    it(`says so if only a dump has ${what}`, () => {
-      desk.write({ 'today/state/store.json': dump, ...noPlaceholder });
-      assert.match(write(...addTikv).err, /may differ/);
-    });
-
-  it('says so if the folder keeps room for the placeholder files of new stores', () => {
-    desk.write({ 'today/state/store.json': unwritable['other data on 1 % of the disks'] });
+  it('says so if only a dump has one of the stores', () => {
+    desk.write({ 'today/state/store.json': stores('Up', 'Up', 'Up', 'Up'), ...noPlaceholder });
     assert.match(write(...addTikv).err, /may differ/);
   });
 

@@ -11,7 +11,7 @@ describe('design --choose', () => {
       const cwd = mkdtempSync(join(tmpdir(), 'regionwise-choose-'));
       try {
         let out = '';
-        const args = `design --data 850GB --qps 1k --choose ${name} --output out --format json`.split(' ');
+        const args = `design --data 796GB --qps 1k --choose ${name} --output out --format json`.split(' ');
         const onOut = (text: string) => {
           out += text;
         };

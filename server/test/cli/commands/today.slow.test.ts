@@ -8,7 +8,7 @@ import { runInProcess } from '../in-process';
 // Six stores of 2 TB can repair a loss up to 7.9 TB. 7.2 TB and 8 GB a day reach that on 30 April 2026.
 const [asOf, later] = ['2026-02-02', '2026-07-01'];
 const hardware = 'hardware: { default: { cpu: 16, memory: 64 GiB }, tikv: { disk: 2 TB } }';
-const plan = `asOf: ${asOf}\nworkload:\n  sizeOnDisk: 7.2 TB\n  growthOnDisk: 8 GB/day\n  qps: 6000\n${hardware}`;
+const plan = `asOf: ${asOf}\nworkload:\n  sizeOnDisk: 7.2 TB\n  growthOnDisk: 8 GB/day\n  qps: 6000\nobserved:\n  otherFiles: 0\n${hardware}`;
 
 describe('the day on which a plan file is judged', () => {
   let cwd = '';

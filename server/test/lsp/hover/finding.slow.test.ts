@@ -65,7 +65,7 @@ describe('language server: the hover of a finding', () => {
       assert.doesNotMatch(await hover(uri, what), /\]\(|regionwise explain/);
     assert.match(
       await hover(client.open(right), 'tikv_servers'),
-      /keeps 20\s%.*another 1\s%\. That leaves 79\s%/,
+      /keeps 20\s%.*another 6\s%\. That leaves 74\s%/,
     );
   });
 });

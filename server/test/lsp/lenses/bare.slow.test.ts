@@ -34,7 +34,7 @@ describe('language server: the lenses of a cluster without a plan', () => {
   const counts = { ...usualBare.counts, tiflash: 1 };
 
   for (const [changes, title, answer, effect] of [
-    [{}, /each disk has 1.5 TB/, '3T', /^Room for 7.1 TB on disk \| Keep disks below 79\s%$/],
+    [{}, /each disk has 1.5 TB/, '3T', /^Room for 6.6 TB on disk \| Keep disks below 74\s%$/],
     [{}, /each has 16 cores/, '32', /^Serves about [\d,]+ QPS \(assumed\)$/],
     [{ counts }, /each disk has 2 TB/, '1 TB', /^Room for 1.8 TB of tables$/],
     [{ machines: 'shared' }, /^Serves .*, if /, '64', /^Serves about [\d,]+ QPS$/],
@@ -71,8 +71,8 @@ describe('language server: the lenses of a cluster without a plan', () => {
     const lenses = async () => JSON.stringify(await editor.ask('textDocument/codeLens', uri));
     assert.doesNotMatch(await lenses(), /Room for/);
     await refreshed;
-    // 209 stores × 1.5 TB × 79 %.
-    assert.match(await lenses(), /Room for.*247 TB on disk/);
+    // 209 stores × 1.5 TB × 74 %.
+    assert.match(await lenses(), /Room for.*231 TB on disk/);
     await editor.stop();
   });
 

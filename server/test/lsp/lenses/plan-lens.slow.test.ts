@@ -70,14 +70,14 @@ describe('language server: the lenses of a plan', () => {
       'objectives: ✕ headroom',
     ]);
     assert.deepEqual(await lenses(open('workload:\nobjectives: { survive: rack }\n', healthy)), [
-      'workload: ? Holds 3.5 TB on disk (assumed)',
+      'workload: ? Holds 3.3 TB on disk (assumed)',
       'objectives: ? The rack of each store is unknown',
     ]);
   });
 
   it('have no ✓ above a finding about the reserve or about growth', async () => {
     const rows = [
-      ['data: 2.2 TB', /^objectives: ▲ If [\d.]+ fails, z1 needs [\d.]+ % of its disk space/],
+      ['data: 2.06 TB', /^objectives: ▲ If [\d.]+ fails, z1 needs [\d.]+ % of its disk space/],
       ['data: 1 TB, growth: 200 %/year', /^objectives: ▲ Enough today, but capacity runs short$/],
       ['data: 1 TB', /^objectives: ✓ /],
     ] as const;

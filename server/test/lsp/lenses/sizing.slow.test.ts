@@ -128,7 +128,7 @@ describe('language server: sizing', () => {
       'server_configs: Report',
       'tidb_servers: Serves about 9,000 QPS (assumed)',
       'tidb_servers: 48 GB of memory advised',
-      'tikv_servers: Room for 3.5 TB on disk (assumed)',
+      'tikv_servers: Room for 3.3 TB on disk (assumed)',
       'tikv_servers: 64 GB of memory advised',
     ]);
   });

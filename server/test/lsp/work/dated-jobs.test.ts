@@ -7,6 +7,7 @@ describe('the editor’s jobs on a plan file with asOf', () => {
   // Six stores of 2 TB can repair a loss up to 7.9 TB, which these figures reach on 30 April 2026.
   const files = threeZones(`asOf: 2026-02-02
 workload: { sizeOnDisk: 7.2 TB, growthOnDisk: 8 GB/day, qps: 6000 }
+observed: { otherFiles: 0 }
 hardware: { default: { cpu: 16, memory: 64 GiB }, tikv: { disk: 2 TB } }`);
   const params = { path: 'topology.yaml', language: 'en', cluster: 0 } as const;
   const answerOn = (job: JobName, today: string) =>

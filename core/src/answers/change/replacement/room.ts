@@ -8,7 +8,7 @@ import { type Message, message, tr } from '../../../base/messages/message';
 import { printBytes, printShare } from '../../../base/units/print';
 import { isTiKV } from '../../../input/cluster/cluster';
 import { knowsFill } from '../../../model/disks/account/known-fill';
-import { diskLimitsOf } from '../../../model/disks/account/limits';
+import { diskLimitsOf, printLowSpace } from '../../../model/disks/account/limits';
 import type { Ending } from '../../simulate/ending';
 import { isReplacement } from '../phases/drain';
 import type { Runbook } from '../runbook';
@@ -38,19 +38,19 @@ export function lackOfRoom(runbook: Runbook, ending: Ending): Message | undefine
   if (!isReplacement(runbook, leaving) || !knowsFill(ending)) return undefined;
   const { world, before } = ending.stage;
   const lowSpaceRatio = diskLimitsOf(ending.described).lowSpace;
-  const limit = printShare(lowSpaceRatio);
+  const limit = printLowSpace(diskLimitsOf(ending.described));
   const stores = ending.described.stores.flatMap(({ node, disk }, index) =>
     node.role === 'tikv' ? { id: node.id, disk, index, usedBytes: world.figuresOf(index).usedBytes } : [],
   );
   const staying = stores.filter(({ id }) => leaving.every((old) => old.id !== id));
   const overfull = staying.find(
     ({ index, usedBytes }) =>
-      usedBytes > (before[index]?.usedBytes ?? 0) && world.usedShare(index) > lowSpaceRatio,
+      usedBytes > (before[index]?.usedBytes ?? 0) && world.space.usedShare(index) > lowSpaceRatio,
   );
   if (overfull === undefined) return undefined;
   const bytes = sum(stores.map(({ usedBytes }) => usedBytes));
   const capacity = sum([
-    ...new Map(staying.map(({ disk, index }) => [disk, world.capacityOf(index)])).values(),
+    ...new Map(staying.map(({ disk, index }) => [disk, world.space.capacityOf(index)])).values(),
   ]);
   return bytes > capacity * lowSpaceRatio
     ? message(messages.total, {
@@ -62,8 +62,8 @@ export function lackOfRoom(runbook: Runbook, ending: Ending): Message | undefine
       })
     : message(messages.store, {
         store: overfull.id,
-        fill: printShare(world.usedShare(overfull.index)),
-        capacity: printBytes(world.capacityOf(overfull.index)),
+        fill: printShare(world.space.usedShare(overfull.index)),
+        capacity: printBytes(world.space.capacityOf(overfull.index)),
         limit,
       });
 }

@@ -93,7 +93,7 @@ function hasRoomAtDefaultRatio(described: Description, address: string): boolean
   const store = described.stores.find(({ node }) => node.id === address)?.store;
   return (
     store !== undefined &&
-    diskLimitsOf(described).lowSpace < defaultLowSpace &&
+    diskLimitsOf(described).ratio < defaultLowSpace &&
     !takesNoReplicas(described, store, defaultLowSpace)
   );
 }

@@ -55,15 +55,20 @@ const templates: Readonly<Record<RefusalCode, Template>> = {
 /** More specific messages, which replace the ones above in special cases. */
 const specialTemplates = {
   exclusive: tr('its label {exclusive} is exclusive, and the rule does not name it'),
+  reserved: tr(
+    'it has low space, with {usedShare} of {capacityBytes} used or reserved and {availableBytes} free, and low-space-ratio allows only {lowSpaceRatio}',
+  ),
   gathering: tr('{pausedBy} gathers leaders there, and no other scheduler sends one'),
   nobodyToBeApartFrom: tr(
     'the rule has no replica yet, and with an isolation-level PD then refuses every store',
   ),
 };
 
-export function refusalMessage(code: RefusalCode, figures: Figures): Message {
+/** Returns the reason as a clause. `hasReserve` says that the space which is not available includes an assumed reserve. */
+export function refusalMessage(code: RefusalCode, figures: Figures, hasReserve = false): Message {
   const args = Object.entries(figures).map(([name, value]) => [name, formatFigure(name, value, figures)]);
-  return message(templateOf(code, figures), Object.fromEntries(args));
+  const template = hasReserve && code === 'low-space' ? specialTemplates.reserved : templateOf(code, figures);
+  return message(template, Object.fromEntries(args));
 }
 
 /** Returns the template for a refusal. `coStores` is the number of stores that already hold a copy for the rule. */

@@ -10,7 +10,6 @@ import {
   printMostBytes,
   printMostShare,
   printNumber,
-  printShare,
 } from '../../../base/units/print';
 import { repairWays } from '../../../input/formats/plan/plan';
 import { diskOf, foreignBytesOf } from '../../../model/capacity/fleet';
@@ -95,7 +94,7 @@ export function fillLimitsOf(described: Description, planned: Room): Unrendered<
       message(messages.counts, {
         used: printMostBytes(planned.usedBytes, family),
         all: printBytes(planned.diskBytes, family),
-        fill: printShare(planned.fill),
+        fill: printMostShare(planned.fill),
       }),
       note,
     ]),
@@ -150,7 +149,7 @@ function repairEffect(
 function effectWithoutRoom({ demand: { subject } }: Description): Message {
   if (stopsWritesFirst(subject)) return message(effects.noWrites);
   const headroom = subject.plan?.objectives.headroom?.value.mid ?? 0;
-  return message(headroom + diskLimitsOf(subject).lowSpace > 1 ? effects.noHeadroom : effects.noRoom);
+  return message(headroom + diskLimitsOf(subject).ratio > 1 ? effects.noHeadroom : effects.noRoom);
 }
 
 /** Returns the level that PD leaves when it repairs the loss that sets the limit `inPlace`, with `usedBytes` on all disks. */

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
-import { type Message, message, tr } from '../../../base/messages/message';
+import { type Message, type MessageArguments, message, tr } from '../../../base/messages/message';
 import { abbreviatedList } from '../../../base/messages/name-lists';
 import { printHardwareBytes } from '../../../base/units/print';
 import { isAssumedDomain } from '../../../model/capacity/assumed-domains';
@@ -78,9 +78,21 @@ export function limitSentence(described: Description, room: Room): Message {
   return message(isAllUp ? messages.stores : messages.storesAfter, { ...args, names });
 }
 
-/** Returns true if a sentence of `limitSentence` names the part of the cluster that lacks room for a repair first. */
-export function namesPart({ template }: Message): boolean {
-  return [messages.domainsAfter, messages.disksAfter, messages.storesAfter].includes(template);
+/** Returns true if a sentence of `limitSentence` names the disks that lack room for a repair first. */
+export function namesDisks({ template }: Message): boolean {
+  return [messages.disksAfter, messages.storesAfter].includes(template);
+}
+
+/** Returns the domains whose repair sets the limit, if a sentence of `limitSentence` names some. */
+export function repairingPart({ template, args }: Message): MessageArguments[string] | undefined {
+  return template === messages.domainsAfter ? args.names : undefined;
+}
+
+/** Returns the domains, the machines or the size of the disks that fill first with all nodes up, if a sentence of `limitSentence` names them. */
+export function fullestPart({ template, args }: Message): MessageArguments[string] | undefined {
+  return [messages.domains, messages.stores, messages.disks].includes(template)
+    ? (args.names ?? args.size)
+    : undefined;
 }
 
 /** Returns the level of the failure that sets the limit. */

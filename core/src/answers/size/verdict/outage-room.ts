@@ -13,6 +13,7 @@ import type { Description } from '../../../model/description/describe';
 import { repairDelayMs } from '../../../model/description/failures/repair-delay';
 import type { Node } from '../../../model/description/nodes';
 import type { DescribedStore } from '../../../model/description/stores';
+import { fileSystemShareOf } from '../../../model/disks/account/file-system';
 import { knowsFill } from '../../../model/disks/account/known-fill';
 import { refusesWritesWith, takesNoReplicas } from '../../../model/disks/account/limits';
 import { storeDisks, storedSizeOf } from '../../../model/disks/account/store-disks';
@@ -145,7 +146,8 @@ function remainingDisks(
     const account = accounts.get(node.id);
     if (account === undefined) return 0;
     const placeholderBytes = includesPlaceholder || account.isMeasured ? 0 : account.placeholderBytes;
-    return account.sizeBytes - account.ownBytes - account.otherBytes - placeholderBytes;
+    const sizeBytes = account.sizeBytes * (1 - fileSystemShareOf(described.demand.subject));
+    return sizeBytes - account.ownBytes - account.otherBytes - placeholderBytes;
   };
   return [...groupBy(described.stores, ({ disk }) => disk).values()].flatMap((stores) => {
     const remaining = stores.filter(({ node }) => node.role === 'tikv' && !absent.has(node));

@@ -4,7 +4,7 @@ import { type Role, roleName } from '../../../base/facts/roles';
 import { type Message, message, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
 import { printShare } from '../../../base/units/print';
-import { diskLimitsOf } from '../../../model/disks/account/limits';
+import { diskLimitsOf, printLowSpace } from '../../../model/disks/account/limits';
 import { calledAs, partName } from '../../../model/results/names';
 import { type Breach, provisoOf } from '../../conditions/breaches';
 import { nodesLost } from '../../judge/damage';
@@ -78,7 +78,7 @@ export function lossReason(model: SurvivalModel, broken: BrokenBy): LossReason |
   if (breach.guess) return undefined;
   if (cause === 'busy-link') return { text: worded(effects.any) };
   if (cause === 'no-room' || cause === 'fills-disk' || cause === 'repair-off' || cause === 'unknown-room')
-    return { text: worded(effects[cause], { limit: printShare(diskLimitsOf(described).lowSpace) }) };
+    return { text: worded(effects[cause], { limit: printLowSpace(diskLimitsOf(described)) }) };
   if (status === 'unknown') {
     // Only the stores hold replicas, so no other node is the reason for a doubt about them.
     const unlocated = [...perhaps].filter(({ role }) => breach.what !== 'quorums' || role === 'tikv');

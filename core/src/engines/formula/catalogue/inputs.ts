@@ -39,6 +39,7 @@ const inputList: readonly Input[] = [
     title: tr('Disk usage at which PD stops placing replicas'),
   },
   { name: 'reserve_share', unit: 'share', title: tr('Free space at which TiKV refuses writes') },
+  { name: 'file_system_share', unit: 'share', title: tr('Space that the file system reserves') },
   { name: 'region_size', unit: 'B', title: tr('Region size') },
   {
     name: 'table_regions',

@@ -275,9 +275,9 @@ export const physicalStorageFormulas: readonly Formula[] = [
   {
     name: 'usable_share',
     unit: 'share',
-    expression: 'fill_limit - placeholder_share',
+    expression: 'fill_limit - placeholder_share - file_system_share',
     title: tr('Part of a disk that data may take'),
-    explanation: tr('The limit of disk usage, minus the placeholder file.'),
+    explanation: tr('The disk usage to plan for, minus the placeholder file and the file system’s reserve.'),
     source: 'PD: schedule.low-space-ratio; TiKV: storage.reserve-space',
   },
   {
@@ -291,7 +291,8 @@ export const physicalStorageFormulas: readonly Formula[] = [
   {
     name: 'storage_per_store_with_headroom',
     unit: 'B',
-    expression: 'max(storage_per_store / usable_share, (storage_per_store + placeholder_least) / fill_limit)',
+    expression:
+      'max(storage_per_store / usable_share, (storage_per_store + placeholder_least) / (fill_limit - file_system_share))',
     title: tr('Disk of a store, with headroom'),
     explanation: tr('Large enough to keep the data and the placeholder file below the limit of disk usage.'),
     source: 'PD: schedule.low-space-ratio; TiKV: storage.reserve-space',

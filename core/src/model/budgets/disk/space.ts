@@ -17,6 +17,7 @@ import { isBeyond } from '../../capacity/usage';
 import type { Description } from '../../description/describe';
 import { type Disk, usedDisks } from '../../description/disks';
 import { holdsRegions } from '../../description/stores';
+import { fileSystemShareOf } from '../../disks/account/file-system';
 import { storeDisks } from '../../disks/account/store-disks';
 import { fillWithoutGuess } from '../../disks/fills';
 import { sources } from '../../sizing/assumptions';
@@ -170,15 +171,16 @@ function diskBudget(
 }
 
 /** Returns the smallest disk on which a TiKV holds `bytes`. The reserve of a small disk is a size, and not a share. */
-function leastTikvDisk({ subject: { cluster }, sheet }: Demand, bytes: number): number {
-  const usable = sheet.value(largeDiskFormula(sheet))?.mid ?? 1;
+function leastTikvDisk({ subject, sheet }: Demand, bytes: number): number {
+  const [{ cluster }, reserved] = [subject, fileSystemShareOf(subject)];
+  const usable = (sheet.value(largeDiskFormula(sheet))?.mid ?? 1) - reserved;
   // A measured size may already include the placeholder file.
   const placeholder = sheet.value('placeholder_share')?.mid === 0 ? 0 : placeholderBytesOn(cluster, 0);
   const fillLimit = usable + placeholderShareOfReserve * minReserveShare;
   return Math.max(
     bytes / usable,
     (bytes + placeholder) / fillLimit,
-    bytes + placeholder + reserveSettingOf(cluster),
+    (bytes + placeholder + reserveSettingOf(cluster)) / (1 - reserved),
   );
 }
 

@@ -4,7 +4,7 @@ import { localized, message, render, tr } from '../../../base/messages/message';
 import { asClause } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
 import { printShare } from '../../../base/units/print';
-import { diskLimitsOf } from '../../disks/account/limits';
+import { diskLimitsOf, printLowSpace } from '../../disks/account/limits';
 import { levelName } from '../../results/names';
 import { type DecidingLimit, resourceNames } from '../../results/resource';
 import { dateAfter, deadlineName } from '../../results/size/dates';
@@ -71,8 +71,8 @@ export function toDecidingLimit(
   const title = failure === undefined ? plainTitle : message(titles[after], loss);
   // PD stops a repair when a disk reaches `low-space-ratio`, so the disk never gets fuller than that. The sentence
   // therefore says that the repair "needs" the higher figure.
-  const lowSpaceRatio = diskLimitsOf(subject).lowSpace;
-  const isRepairStopped = resource === 'disk-space' && failure !== undefined && use > lowSpaceRatio;
+  const limits = diskLimitsOf(subject, 0, component);
+  const isRepairStopped = resource === 'disk-space' && failure !== undefined && use > limits.lowSpace;
   const own = kind === 'disk' ? diskSentences : sentences;
   const todayTemplate = isRepairStopped ? sentences.stopped : own.now;
   const isFilled =
@@ -88,7 +88,7 @@ export function toDecidingLimit(
     // Tables print whole per cent. Near the limit, the decimal shows on which side the use is.
     use: printShare(use, failure === undefined && use < limit - 0.01 ? 'rough' : 'usual'),
     limit: printShare(limit),
-    full: printShare(lowSpaceRatio),
+    full: printLowSpace(limits),
     month: deadlineName(daysLeft ?? 0, today),
   });
   return {

@@ -45,7 +45,7 @@ export const overflowedZoneOf = remembered((described: Description): OverflowedZ
   const heldBy = (some: typeof stores) =>
     sum(some.map(({ store }) => store.regionCount)) / described.data.regions;
   const share = sum(zones.map(([, some]) => Math.max(0, heldBy(some) - 1)));
-  const fullFrom = diskLimitsOf(described).lowSpace - imbalance;
+  const fullFrom = diskLimitsOf(described).ratio - imbalance;
   const [zone, members = []] =
     zones.find(([, some]) => {
       const up = some.filter(({ state }) => state === 'Up');

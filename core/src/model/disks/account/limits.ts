@@ -1,9 +1,10 @@
 /** Gives the fills at which a disk is too full: for PD to place replicas on it, and for TiKV to accept writes. */
 
 import { remembered } from '../../../base/collections/remembered';
+import { type Message, message, tr } from '../../../base/messages/message';
+import { printShare } from '../../../base/units/print';
 import { defaultConfig } from '../../../engines/placement/model/config';
 import { isLowSpace } from '../../../engines/placement/store/state';
-import type { Cluster } from '../../../input/cluster/cluster';
 import type { Description } from '../../description/describe';
 import { instancesOf } from '../../sizing/components';
 import type { Demand } from '../../sizing/demand';
@@ -16,10 +17,13 @@ import {
   reserveBytesOn,
 } from '../../sizing/reserve';
 import type { Subject } from '../../sizing/subject';
+import { fileSystemShareOf } from './file-system';
 
-/** Each limit is a used fraction of the disk. A limit that does not apply is infinite. */
+/** Each limit is a used fraction of the disk. A limit that does not apply is infinite. An assumption proves no refusal. */
 export interface DiskLimits {
-  /** Above this fill, PD places no more replicas on the store (`low-space-ratio`). */
+  /** PD's `low-space-ratio`. It applies to all space that is not available, which includes the file system's reserve. */
+  readonly ratio: number;
+  /** Above this fill, PD places no more replicas on the store. It is `ratio` less the file system's assumed reserve. */
   readonly lowSpace: number;
   /** From this fill on, TiKV refuses writes, except for `DROP`, `TRUNCATE` and `DELETE`. */
   readonly refusing: number;
@@ -35,21 +39,20 @@ export type DiskState = 'fine' | 'low-space' | 'refusing';
  * Returns the limits of a disk of `sizeBytes`. If the size is 0, which means unknown, TiKV's reserve is its least share.
  * Only TiKV refuses writes. Source: tikv/tikv components/raftstore, check_normal_proposal_with_disk_full_opt.
  */
-export function diskLimitsOf(
-  source: Description | Pick<Subject, 'cluster'>,
-  sizeBytes = 0,
-  role = 'tikv',
-): DiskLimits {
+export function diskLimitsOf(source: Description | Subject, sizeBytes = 0, role = 'tikv'): DiskLimits {
   // A scenario can change PD's settings, and only the description's view has those changes.
-  const [cluster, lowSpace] =
+  const [subject, ratio] =
     'view' in source
-      ? [source.demand.subject.cluster, source.view.config.schedule.lowSpaceRatio]
-      : [source.cluster, source.cluster.replication.lowSpaceRatio.value];
+      ? [source.demand.subject, source.view.config.schedule.lowSpaceRatio]
+      : [source, source.cluster.replication.lowSpaceRatio.value];
+  const { cluster } = subject;
+  const reserved = role === 'tikv' ? fileSystemShareOf(subject) : 0;
+  const lowSpace = reserved === 0 ? ratio : Math.max(0, Math.round((ratio - reserved) * 1e9) / 1e9);
   if (role !== 'tikv' || !keepsReserve(cluster))
-    return { lowSpace, refusing: Infinity, refusingAll: Infinity, reserveBytes: 0 };
+    return { ratio, lowSpace, refusing: Infinity, refusingAll: Infinity, reserveBytes: 0 };
   const reserveBytes = sizeBytes > 0 ? reserveBytesOn(cluster, sizeBytes) : 0;
   const reserve = sizeBytes > 0 ? reserveBytes / sizeBytes : minReserveShare;
-  return { lowSpace, refusing: 1 - reserve, refusingAll: 1 - reserve / 2, reserveBytes };
+  return { ratio, lowSpace, refusing: 1 - reserve, refusingAll: 1 - reserve / 2, reserveBytes };
 }
 
 /** Returns true if TiKV has no guard against a full disk, so that it goes down instead of refusing writes. */
@@ -74,27 +77,33 @@ export function refusesWritesWith(
   return capacityBytes > 0 && diskStateAt(limits, 1 - availableBytes / capacityBytes) === 'refusing';
 }
 
-/** Returns true if PD's own filter keeps replicas off this store, which may be one of a simulation. `lowSpace` replaces PD's limit. */
+/** Returns true if PD's own filter keeps replicas off this store, which may be one of a simulation. `ratio` replaces PD's own. */
 export function takesNoReplicas(
   described: Description,
   store: Parameters<typeof isLowSpace>[0],
-  lowSpace = diskLimitsOf(described).lowSpace,
+  ratio = diskLimitsOf(described).ratio,
 ): boolean {
-  return isLowSpace(store, lowSpace);
+  return isLowSpace(store, ratio);
+}
+
+const lessReserve = tr('{fill} ({ratio} less the {reserve} that ext4 reserves)');
+
+/** Prints the fill at which PD stops filling a disk, and how it follows from `low-space-ratio` if the two differ. */
+export function printLowSpace({ ratio, lowSpace }: DiskLimits): Message {
+  const fill = printShare(lowSpace);
+  return ratio === lowSpace
+    ? fill
+    : message(lessReserve, { fill, ratio: printShare(ratio), reserve: printShare(ratio - lowSpace) });
 }
 
 /** The limit on space that PD has by default. */
 export const defaultLowSpace = defaultConfig.schedule.lowSpaceRatio;
 
 /** Returns true if some TiKV refuses writes before PD stops filling its disk. By default, that is so up to 25 GiB. */
-export function stopsWritesFirst({ cluster }: Subject): boolean {
-  return refusesBeforeLowSpace(cluster);
-}
-
-const refusesBeforeLowSpace = remembered((cluster: Cluster) =>
-  [...new Set(instancesOf(cluster, 'tikv').map(diskBytesReader(cluster)))].some((bytes) => {
-    const limits = diskLimitsOf({ cluster }, bytes);
-    return Boolean(bytes) && diskStateAt(limits, limits.lowSpace) === 'refusing';
+export const stopsWritesFirst = remembered((subject: Subject) =>
+  [...new Set(instancesOf(subject.cluster, 'tikv').map(diskBytesReader(subject.cluster)))].some((bytes) => {
+    const limits = diskLimitsOf(subject, bytes);
+    return Boolean(bytes) && diskStateAt(limits, limits.ratio) === 'refusing';
   }),
 );
 
@@ -109,7 +118,10 @@ export function writableShare({ subject, sheet }: Demand): number {
   // The placeholder file takes free space too.
   return reserve === undefined
     ? 1
-    : 1 - reserve - (sheet.value('placeholder_share')?.mid ?? placeholderShareOfReserve * reserve);
+    : 1 -
+        reserve -
+        fileSystemShareOf(subject) -
+        (sheet.value('placeholder_share')?.mid ?? placeholderShareOfReserve * reserve);
 }
 
 /** PD tolerates some imbalance, so a store can be fuller than its balanced share by this fraction of its disk. */

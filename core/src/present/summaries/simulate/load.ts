@@ -40,12 +40,19 @@ function busiestOf(load: readonly LoadResult[]): LoadResult | undefined {
   return load.reduce((most, next) => (most && most.peak >= next.peak ? most : next), load[0]);
 }
 
+/** Returns the use above which a resource is busy. A TiKV's disk is so from the fill at which PD stops filling it. */
+function busyAbove({ stores, lowSpaceRatio = 1 }: SimulateResult, { scope, resource }: LoadResult): number {
+  const isTikv = scope === 'tikv' || stores.some(({ address, role }) => address === scope && role === 'tikv');
+  return resource === 'disk-space' && isTikv ? Math.min(busyShare, lowSpaceRatio) : busyShare;
+}
+
 /** Returns the busiest resource. A disk counts only if it is nearly full or gets fuller. */
-function peakLoad({ load }: SimulateResult): LoadResult | undefined {
+function peakLoad(result: SimulateResult): LoadResult | undefined {
   return busiestOf(
-    load.filter(
-      ({ resource, before, peak }) =>
-        resource !== 'disk-space' || peak > Math.min(busyShare, before + minReportedGrowth),
+    result.load.filter(
+      (one) =>
+        one.resource !== 'disk-space' ||
+        one.peak > Math.min(busyAbove(result, one), one.before + minReportedGrowth),
     ),
   );
 }
@@ -59,7 +66,7 @@ export function loadStatements(result: SimulateResult): Statement[] {
   const { load, operations, writes, outcome, failure } = result;
   const busiest = peakLoad(result);
   const disk = busiestOf(load.filter((one) => isStoreDisk(result, one)));
-  const isNearlyFull = (disk?.peak ?? 0) > busyShare;
+  const isNearlyFull = disk !== undefined && disk.peak > busyAbove(result, disk);
   const namesDisk =
     disk !== busiest && !writes && (isNearlyFull || operations.some(({ bytes }) => bytes > 0));
   const overload = ({ resource, before, peak, dueTo, ...name }: LoadResult) => {
@@ -99,7 +106,8 @@ export function loadFigure(result: SimulateResult): SimulationFigure | undefined
   if (busiest === undefined) return undefined;
   const { scope, resource, before, peak } = busiest;
   const [isDisk, isOneStore] = [resource === 'disk-space', isStoreDisk(result, busiest)];
-  const status = peak > busyShare ? (markOf(result, 'load') ?? markOf(result, 'repair')) : undefined;
+  const status =
+    peak > busyAbove(result, busiest) ? (markOf(result, 'load') ?? markOf(result, 'repair')) : undefined;
   // A headline may have the share of a busy resource, with its decimal.
   const print = (value: number) => printShare(value, status ? 'usual' : 'rough');
   const args = { share: print(peak), before: print(before) };

@@ -14,6 +14,7 @@ import { assumedFillOf } from '../../../model/capacity/losses/assumed-fill';
 import { tikvCopies, tikvRulesKey } from '../../../model/description/classes';
 import type { Description } from '../../../model/description/describe';
 import type { DescribedStore } from '../../../model/description/stores';
+import { fileSystemShareOf } from '../../../model/disks/account/file-system';
 
 /** The disk size that is assumed if disks are unknown. Any value works, because PD then counts only Regions. */
 const placeholderDiskBytes = 1e12;
@@ -45,9 +46,12 @@ export function emptyStores(described: Description, stores: readonly DescribedSt
   const knowsDisks = pdStores.every(({ capacityBytes }) => capacityBytes > 0);
   const usedBytes = knowsDisks && !data.isAssumed ? sum(pdStores, (store) => store.usedBytes) : 0;
   const capacityBytes = sum(pdStores, (store) => (knowsDisks ? store.capacityBytes : placeholderDiskBytes));
+  const reserved = fileSystemShareOf(described.demand.subject);
   const hasRegionCounts = dumps.includes('store') && pdStores.some(({ regionCount }) => regionCount > 0);
   return {
-    stores: pdStores.map((store, index) => emptied(store, index + 1, knowsDisks)),
+    stores: stores.map(({ store, node }, index) =>
+      emptied(store, index + 1, knowsDisks, node.role === 'tikv' ? reserved : 0),
+    ),
     dataBytes: () => usedBytes || capacityBytes * (knowsDisks ? assumedFillOf(described) : typicalFill.mid),
     disks: !knowsDisks ? 'equal' : usedBytes > 0 ? 'known' : 'assumed',
     peers: hasRegionCounts ? pdStores.map(({ regionCount }) => regionCount) : undefined,
@@ -62,13 +66,13 @@ function sum(stores: readonly Store[], figure: (store: Store) => number): number
 /**
  * Returns a copy of the store that is up and holds no Regions. Other files on its disk remain. The capacity is rounded
  * to two significant digits, and the share of the other files to a multiple of 5 %. Otherwise no two stores of a dump
- * would count as equal.
+ * would count as equal. `reserved` is the share of the disk that the file system is assumed to reserve.
  */
-function emptied(store: Store, id: number, knowsDisks: boolean): Store {
+function emptied(store: Store, id: number, knowsDisks: boolean, reserved: number): Store {
   const { labels, capacityBytes, availableBytes, usedBytes, regionWeight, leaderWeight } = store;
   const capacity = knowsDisks ? Number(capacityBytes.toPrecision(2)) : 0;
   const otherShare = capacityBytes === 0 ? 0 : 1 - Math.min(1, (availableBytes + usedBytes) / capacityBytes);
-  const free = capacity * (1 - Math.round(otherShare * 20) / 20);
+  const free = capacity * Math.max(0, 1 - Math.round(otherShare * 20) / 20 - reserved);
   return {
     ...blankStore,
     id,

@@ -14,7 +14,7 @@ const six = { tikv: [2, 2, 2] };
 
 describe('the counts of nodes', () => {
   it('are 12 TiKV for the disks and 3 for the load, with 6 TB and no queries', () => {
-    // A zone has 2 TB, which fill 3 disks of 1 TB to less than 79 %. A fourth disk is for the repair.
+    // A zone has 2 TB, which fill 3 disks of 1 TB to less than 74 %. A fourth disk is for the repair.
     const described = descriptionOf(filesOf(three, 'workload: { sizeOnDisk: 6 TB }'));
     const inputs = new Map(
       countedInputs(described, described.demand, countersOf(described, described.demand), 0),
@@ -56,7 +56,7 @@ describe('growing data', () => {
     assert.equal(demand.sheet.value('write_rate')?.mid, 7e6);
   });
 
-  // A zone's last disk takes a third of the data, and has room for 0.79 TB. So repairs leave the zone above 2.37 TB.
+  // A zone's last disk takes a third of the data, and has room for 0.74 TB. So repairs leave the zone above 2.22 TB.
   const rows = [
     ['2 TB', 'never'],
     ['2 TB, growth: 50 %/year', 'later'],

@@ -24,13 +24,13 @@ const savedStores: InputFile = {
 
 const namesShare = (texts: readonly string[]) => texts.some((text) => /file system.* 5\s%/.test(text));
 
-describe('the share of a disk that the file system may keep', () => {
-  // Three stores keep no room for a repair, so their limit is PD's 80 %, less 1 % for the placeholder file.
+describe('the share of a disk that the file system reserves', () => {
+  // Three stores keep no room for a repair, so their limit is PD's 80 %, less 5 % for ext4 and 1 % for the placeholder file.
   const rows: [string, string, InputFile[]?][] = [
-    [`${disks}\nobserved: { storeUsed: 73 % }`, 'assumption'],
-    [`${disks}\nobserved: { storeUsed: 76 % }`, 'first screen'],
-    [`${disks}\nobserved: { storeUsed: 830 GB }`, 'first screen'],
-    [`${disks}\nobserved: { storeUsed: 88 % }`, 'assumption'],
+    [`${disks}\nobserved: { storeUsed: 68 % }`, 'assumption'],
+    [`${disks}\nobserved: { storeUsed: 71 % }`, 'first screen'],
+    [`${disks}\nobserved: { storeUsed: 780 GB }`, 'first screen'],
+    [`${disks}\nobserved: { storeUsed: 83 % }`, 'assumption'],
     [`${disks}\nworkload: { sizeOnDisk: 2310 GB }`, 'first screen'],
     ['observed: { storeUsed: 77 % }', 'first screen'],
     // An estimate is far less exact than five points.
@@ -53,9 +53,20 @@ describe('the share of a disk that the file system may keep', () => {
       ]);
     });
 
-  it('is not taken from the limit, which stays 80 % less 1 % for the placeholder file', () => {
-    const sized = size(threeZones(`${disks}\nobserved: { storeUsed: 77 % }`, 1));
-    assert.ok(sized.ok);
-    assert.deepEqual([sized.result.holds.usedBytes, sized.result.additions], [3 * 790e9, []]);
-  });
+  for (const [observed, usableGb, more] of [
+    ['', 740, [3]],
+    // With both measured, TiKV's placeholder file is part of the used space.
+    [', otherFiles: 0', 800, []],
+    // The measured files replace the assumption, and do not come on top of it.
+    [', otherFiles: 10 GB', 790, []],
+  ] as const)
+    it(`leaves ${usableGb} GB of each disk with storeUsed: 770 GB${observed}`, () => {
+      const sized = size(threeZones(`${disks}\nobserved: { storeUsed: 770 GB${observed} }`, 1));
+      assert.ok(sized.ok);
+      const { holds, additions } = sized.result;
+      assert.deepEqual(
+        [Math.round((holds.usedBytes ?? 0) / 3e9), additions.map((one) => one.more)],
+        [usableGb, more],
+      );
+    });
 });

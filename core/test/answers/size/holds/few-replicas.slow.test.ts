@@ -37,7 +37,7 @@ const repairCauses = (files: readonly InputFile[]) =>
   );
 
 describe('the room for a repair with few replicas', () => {
-  // A disk may be filled to 79 %. Three of the four disks must hold everything if a store can be rebuilt.
+  // A disk may be filled to 74 %. Three of the four disks must hold everything if a store can be rebuilt.
   for (const [replicas, disks, isRebuilt] of [
     [1, 4, false],
     [2, 4, false],
@@ -46,7 +46,7 @@ describe('the room for a repair with few replicas', () => {
     for (const repair of ['anywhere', 'in-place'])
       it(`lets ${replicas} replicas fill ${disks} disks with the repair ${repair}`, () => {
         const { holds, outcome } = resultOf(size(filesOf(replicas, { objectives: { repair } })));
-        assert.ok(Math.abs((holds?.usedBytes ?? 0) / (disks * 0.79e12) - 1) < 0.02);
+        assert.ok(Math.abs((holds?.usedBytes ?? 0) / (disks * 0.74e12) - 1) < 0.02);
         assert.equal(/PD rebuilds|room to rebuild/.test(JSON.stringify(holds)), isRebuilt);
         assert.equal(outcome.status === 'failed', !isRebuilt);
       });

@@ -40,7 +40,7 @@ const hardware = (disk: string) =>
 
 describe('what the nodes hold', () => {
   const [disk, cores] = ['hardware.tikv.disk=1.5 TB', 'hardware.tidb.cpu=16, hardware.tikv.cpu=16'];
-  // Each of three stores has a whole copy. A disk is filled to 79 %, and a byte of data takes 0.45 bytes on it.
+  // Each of three stores has a whole copy. A disk is filled to 74 %, and a byte of data takes 0.45 bytes on it.
   for (const [name, text, plan, assumed, diskBytes] of [
     ['own machines', plain, '', `${disk}, ${cores}`, 1.5e12],
     ['shared machines', shared, '', `${disk}, hardware.tidb.cpu=32, hardware.tikv.cpu=32`, 1.5e12],
@@ -73,7 +73,7 @@ describe('what the nodes hold', () => {
     it(`assumes only what is not stated, with ${name}`, () => {
       const holds = holdsOf(descriptionOf(text, plan));
       assert.equal(holds.assumed.map(({ key, value }) => `${key}=${value}`).join(', '), assumed);
-      const expected = (diskBytes * 0.79) / 0.45;
+      const expected = (diskBytes * 0.74) / 0.45;
       assert.ok(Math.abs((holds.data?.mid ?? 0) - expected) <= 0.03 * expected, `${holds.data?.mid}`);
       assert.equal(holds.qps === null, text === stores || text === laptop);
     });
@@ -97,27 +97,27 @@ describe('what the nodes hold', () => {
 describe('the headline of size', () => {
   const load = (data: string, qps = 5000, rest = '') => `workload: { data: ${data}, qps: ${qps}${rest} }\n`;
   for (const [text, plan, status, headline] of [
-    [plain, '', 'unknown', /^The cluster has room for 3.5 TB on disk, and can serve .* QPS$/],
+    [plain, '', 'unknown', /^The cluster has room for 3.3 TB on disk, and can serve .* QPS$/],
     [
       plain,
       hardware('3 TB'),
       'unknown',
-      /^The cluster has room for 7.1 TB on disk, and can serve about \S+ QPS$/,
+      /^The cluster has room for 6.6 TB on disk, and can serve about \S+ QPS$/,
     ],
-    [plain, hardware('8 TB'), 'unknown', /^Holds 18.9 TB on disk.*above the advised 4 TB$/],
+    [plain, hardware('8 TB'), 'unknown', /^Holds 17.7 TB on disk.*above the advised 4 TB$/],
     [plain, hardware('1 GB'), 'unknown', /lower storage.reserve-space$/],
     [
       plain,
       load('2 TB'),
       'unknown',
-      /^Each TiKV needs 1.1\d TB of disk, and 64 GB of memory is recommended$/,
+      /^Each TiKV needs 1.2\d TB of disk, and 64 GB of memory is recommended$/,
     ],
-    [shared, load('2 TB'), 'unknown', /^Each TiKV needs 1.1\d TB of disk$/],
+    [shared, load('2 TB'), 'unknown', /^Each TiKV needs 1.2\d TB of disk$/],
     [
       plain,
       `${load('2 TB')}hardware: { tikv: { disk: 3 TiB } }`,
       'unknown',
-      /^Each TiKV needs 1.1\d TB, which fits its disk\. 64 GB/,
+      /^Each TiKV needs 1.2\d TB, which fits its disk\. 64 GB/,
     ],
     [
       shared,
@@ -125,12 +125,12 @@ describe('the headline of size', () => {
       'unknown',
       /^Each TiKV needs 1.\d+ TB, which fits its disk$/,
     ],
-    [plain, load('10 TB'), 'unknown', /needs 5.\d+ TB of disk, above the advised 4 TB$/],
+    [plain, load('10 TB'), 'unknown', /needs 6.\d+ TB of disk, above the advised 4 TB$/],
     [
       plain,
       'workload: { qps: 5000 }',
       'unknown',
-      /^Holds 3.5 TB on disk with the recommended disks\. 64 GB of memory is recommended$/,
+      /^Holds 3.3 TB on disk with the recommended disks\. 64 GB of memory is recommended$/,
     ],
     [
       plain,

@@ -59,7 +59,7 @@ function assertVerdictTurns(zones: Zones, variant: Variant): void {
 
 describe('the room on TiKV’s disks', () => {
   const same = (count: number) => Array.from({ length: count }, () => 2);
-  // A disk may be filled to 79 %. The figures are the TB of disk that can be used, with and without room for a repair.
+  // A disk may be filled to 74 %. The figures are the TB of disk that can be used, with and without room for a repair.
   for (const [zones, variant, usable, withoutRepair, fullest, limit] of [
     [[[2], [2], [2]], {}, 6, 6, 1, /^Each store holds all the data/],
     [[same(3), same(3), same(3)], {}, 12, 18, 2 / 3, /rebuilt within its zone, on 2 TiKV/],
@@ -71,24 +71,24 @@ describe('the room on TiKV’s disks', () => {
     [[same(3), same(3), same(3)], { plan: { objectives: { repair: 'replace' } } }, 18, 18, 1, /fill evenly/],
     [[same(3), same(3), same(3)], { plan: { formulas: { compression_ratio: 0.2 } } }, 12, 18, 2 / 3, /zone/],
   ] as const)
-    it(`is ${usable} TB × 79 % for ${JSON.stringify([zones, variant])}`, () => {
+    it(`is ${usable} TB × 74 % for ${JSON.stringify([zones, variant])}`, () => {
       const { holds } = sized(zones, variant);
-      assertNear(holds.usedBytes, usable * 0.79e12, 'usedBytes');
-      assertNear(holds.usedBytesWithoutRepair, withoutRepair * 0.79e12, 'usedBytesWithoutRepair');
-      assertNear(holds.fill, fullest * 0.79, 'fill');
+      assertNear(holds.usedBytes, usable * 0.74e12, 'usedBytes');
+      assertNear(holds.usedBytesWithoutRepair, withoutRepair * 0.74e12, 'usedBytesWithoutRepair');
+      assertNear(holds.fill, fullest * 0.74, 'fill');
       assert.match(holds.limit ?? '', limit);
     });
 
   it('is the same range in MySQL, whichever measure states the data', () => {
     const zones = [same(3), same(3), same(3)];
-    // One replica may take 12 TB × 79 % ÷ 3. A byte in MySQL is 0.85 of data, which takes 0.4 × 1.11 on disk.
+    // One replica may take 12 TB × 74 % ÷ 3. A byte in MySQL is 0.85 of data, which takes 0.4 × 1.11 on disk.
     for (const plan of [
       {},
       { workload: { sizeOnDisk: '3 TB' } },
       { workload: { data: '4 TB' }, observed: { storeUsed: '300 GB' } },
     ]) {
       const { low = 0, mid = 0, high = 0 } = sized(zones, { plan }).holds.innodbSize ?? {};
-      assert.ok(Math.abs(mid / (3.16e12 / (0.85 * 0.444)) - 1) < 0.03, `${mid}`);
+      assert.ok(Math.abs(mid / (2.96e12 / (0.85 * 0.444)) - 1) < 0.03, `${mid}`);
       assert.ok(low < 0.7 * mid && high > 1.5 * mid, JSON.stringify(plan));
     }
   });

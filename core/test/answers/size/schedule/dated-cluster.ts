@@ -20,7 +20,10 @@ export interface Dated {
   readonly hasDisks?: boolean;
 }
 
-/** N such stores have room for a repair up to 79 % × (N − 1) × 2 TB: 7.9 TB for 6, 12.64 TB for 9, 17.38 TB for 12. */
+/**
+ * The file system reserves nothing. So N such stores have room for a repair up to 79 % × (N − 1) × 2 TB: 7.9 TB for 6,
+ * 12.64 TB for 9, 17.38 TB for 12.
+ */
 export function filesOf({ workload, more = '', stores = 6, hasDisks = true }: Dated): InputFile[] {
   const zones = [1, 2, 3];
   const others = (last: number) => zones.map((zone) => `  - host: 10.1.${zone}.${last}`);
@@ -46,7 +49,9 @@ export function filesOf({ workload, more = '', stores = 6, hasDisks = true }: Da
     ...zones.flatMap((zone) =>
       [1, 6].map((last) => `  10.1.${zone}.${last}: { labels: { zone: z${zone} } }`),
     ),
-    more,
+    ...(more.includes('observed:')
+      ? [more.replace('observed: {', 'observed: { otherFiles: 0,')]
+      : [more, 'observed: { otherFiles: 0 }']),
   ];
   return [
     { path: 'topology.yaml', text: `${topology.join('\n')}\n` },

@@ -185,7 +185,7 @@ export const observedKeySpecs: readonly KeySpec[] = [
     path: 'observed.otherFiles',
     type: { ...bytesUpTo('10 PB'), interval: false },
     description: tr(
-      'The mean space that other files, such as logs and backups, take on the disk of a TiKV store: its capacity minus its available and its used size. They come on top of `storeUsed` and `sizeOnDisk`, and include the 5 % that ext4 keeps by default.',
+      'The mean space that other files, such as logs and backups, take on the disk of a TiKV store: its capacity minus its available and its used size. They come on top of `storeUsed` and `sizeOnDisk`, and include the file system’s reserve. Without this key, ext4’s 5 % are assumed.',
     ),
     example: '120 GiB',
     needs: ['observed.storeUsed|workload.data'],
