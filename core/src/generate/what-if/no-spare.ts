@@ -1,14 +1,14 @@
 /** Says in the topology that an `isolation-level` which we set has no spare failure domain on purpose. */
 
-import type { Language } from '../../../base/messages/message';
-import { LineIndex } from '../../../base/text/tree/lines';
-import { lineStart } from '../../../base/text/yaml/lexical';
-import { findingsOfRules } from '../../../check/analyse';
-import { isolationNoSpare } from '../../../rules/labels/isolation-no-spare';
-import type { Proposal } from '../../../workspace/proposal/proposal';
-import { readSuppressions } from '../../../workspace/suppress';
-import { noSpareComment } from '../../new/messages';
-import type { ControlEdits } from '../../what-if/control-definition';
+import type { Language } from '../../base/messages/message';
+import { LineIndex } from '../../base/text/tree/lines';
+import { lineStart } from '../../base/text/yaml/lexical';
+import { findingsOfRules } from '../../check/analyse';
+import { isolationNoSpare } from '../../rules/labels/isolation-no-spare';
+import type { Proposal } from '../../workspace/proposal/proposal';
+import { readSuppressions } from '../../workspace/suppress';
+import { noSpareComment } from '../new/messages';
+import type { ControlEdits } from './control-definition';
 
 const notesOn = ({ cluster, workspace }: Proposal) => findingsOfRules(cluster, workspace, [isolationNoSpare]);
 
