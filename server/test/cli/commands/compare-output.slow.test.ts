@@ -226,10 +226,8 @@ describe('compare --output', () => {
       const again = desk.run(['compare', 'wanted', '--format', 'json']);
       // Two close days can round to different digits, so they are compared as numbers. From `testDay`, both are in one month.
       const [shownDays, days] = [table, again].map(({ out }) => JSON.parse(out).options.at(-1).daysLeft);
-      assert.ok(
-        days === shownDays || Math.abs(days / shownDays - 1) < 0.005,
-        `${days} and ${shownDays} days`,
-      );
+      // The data that fits may differ by 0.5 %, which takes 365 × ln 1.005 ÷ ln 1.5 = 4.5 days to grow at 50 % a year.
+      assert.ok(days === shownDays || Math.abs(days - shownDays) < 4.5, `${days} and ${shownDays} days`);
       assert.deepEqual({ ...lastColumn(again), daysLeft: 0 }, { ...shown, daysLeft: 0 });
       assert.doesNotMatch(table.err, /may differ/);
     });
