@@ -240,8 +240,11 @@ export function objectiveVerdict(
   const laterMiss = missedOnSameLine(described, judgement);
   if (laterMiss !== undefined) {
     const why = laterMiss.message;
-    const summary = asStated(described) ? messages.byEstimate : messages.runsShort;
-    const capacitySummary = laterMiss.cause === 'capacity' ? [message(summary, { why })] : [];
+    const isEstimate = asStated(described) !== undefined;
+    const summary = isEstimate ? messages.byEstimate : messages.runsShort;
+    // A reserve that is missing today must not be called enough.
+    const hasSummary = laterMiss.cause === 'capacity' && (isEstimate || laterMiss.isLater);
+    const capacitySummary = hasSummary ? [message(summary, { why })] : [];
     const outcome = verdictOf(
       [{ what: `objectives.${key}`, trouble: trouble('warning', why, ...capacitySummary) }],
       [],

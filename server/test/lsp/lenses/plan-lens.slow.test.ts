@@ -77,7 +77,7 @@ describe('language server: the lenses of a plan', () => {
 
   it('have no ✓ above a finding about the reserve or about growth', async () => {
     const rows = [
-      ['data: 2.06 TB', /^objectives: ▲ If [\d.]+ fails, z1 needs [\d.]+ % of its disk space/],
+      ['data: 1.93 TB', /^objectives: ▲ After a failure, z1 needs [\d.]+ % of its disk space$/],
       ['data: 1 TB, growth: 200 %/year', /^objectives: ▲ Enough today, but capacity runs short$/],
       ['data: 1 TB', /^objectives: ✓ /],
     ] as const;
