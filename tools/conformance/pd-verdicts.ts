@@ -1,5 +1,6 @@
 /** Whole verdicts against what PD's own code did to the same clusters. `measurements/README.md` has the format and the margins. */
 
+import { parseDocument } from 'yaml';
 import { needsSampleOf, repairAfterNamedLoss } from '#core/answers/judge/losses';
 import { survivalModels } from '#core/answers/judge/model';
 import { judgeOf } from '#core/answers/survive/survive';
@@ -11,6 +12,7 @@ import { repairingInPlace } from '#core/model/capacity/losses/repair-way';
 import { type Description, describeCluster } from '#core/model/description/describe';
 import { resolveFailure } from '#core/model/description/failures/failure-domain';
 import { toFailureDomain } from '#core/model/description/failures/levels';
+import { isPlanName } from '#core/workspace/neighbours';
 import { openWorkspace } from '#core/workspace/workspace';
 import { quantile } from '../calibrate/errors';
 import type { Suite } from './suite';
@@ -176,6 +178,17 @@ function* compareFills({ files, fullest, losses }: Recorded, described: Descript
   yield figure('missing copies in simulate', missing, loss.missing, margin.fill);
 }
 
+/** PD's mock stores have no file system, so nothing is reserved on their disks. The plan files must state that. */
+function withoutFileSystem(recorded: Recorded): Recorded {
+  const files = recorded.files.map((file) => {
+    if (!isPlanName(file.path)) return file;
+    const plan = parseDocument(file.text);
+    plan.setIn(['observed', 'otherFiles'], 0);
+    return { ...file, text: String(plan) };
+  });
+  return { ...recorded, files };
+}
+
 function descriptionOf(recorded: Recorded): Description {
   const {
     clusters: [cluster],
@@ -197,7 +210,7 @@ export const pdVerdicts: Suite = {
     const all = files
       .flatMap(({ text }) => text.trim().split('\n'))
       .flatMap((line) => {
-        const recorded: Recorded = JSON.parse(line);
+        const recorded = withoutFileSystem(JSON.parse(line));
         const described = descriptionOf(recorded);
         return [...compareLosses(recorded, described), ...compareFills(recorded, described)].map((one) => ({
           ...one,

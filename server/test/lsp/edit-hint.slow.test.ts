@@ -43,7 +43,8 @@ describe('the hint on the last edited line', () => {
   for (const [name, text, edits, ...expected] of [
     ['is absent before any edit', topology, []],
     ['follows an edit of a topology', topology, [lower], `3: ${halved}`],
-    ['follows an edit of a manifest', manifest, [lower], `6: ${halved}`],
+    // Kubernetes formats a volume without a reserve, so it may fill to 79 %.
+    ['follows an edit of a manifest', manifest, [lower], '6: ▲ room 4.7 → 2.3 TiB on disk'],
     [
       'follows a second edit',
       topology,

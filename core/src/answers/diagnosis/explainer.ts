@@ -8,8 +8,8 @@ import type { StoreRefusal } from '../../engines/placement/filter/store-filter';
 import type { Operator } from '../../engines/placement/model/operator';
 import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';
-import { fileSystemShareOf } from '../../model/disks/account/file-system';
 import type { OperatorWhy, RefusalResult, StoreName } from '../../model/results/why-result';
+import { fileSystemShareOf } from '../../model/sizing/file-system';
 import { stepMessage } from './messages/operators';
 import { refusalMessage } from './messages/refusals';
 

@@ -15,9 +15,9 @@ import {
 } from '../../engines/placement/schedulers/evict-slow-store';
 import { downTimeMs, isDisconnected, isSlow, isUp, legacyState } from '../../engines/placement/store/state';
 import type { Description } from '../../model/description/describe';
-import { fileSystemShareOf } from '../../model/disks/account/file-system';
 import { storeDisks } from '../../model/disks/account/store-disks';
 import type { StoreState } from '../../model/results/simulation/store-result';
+import { fileSystemShareOf } from '../../model/sizing/file-system';
 
 /** Returns a store's state. A store that PD records as Up is Disconnected or Down if its last heartbeat is too old. */
 export function storeStateOf({ nowMs, config }: ClusterView, store: Store): StoreState {

@@ -2,11 +2,11 @@
 
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
-import { fileSystemShareOf } from '../../model/disks/account/file-system';
 import { diskLimitsOf } from '../../model/disks/account/limits';
 import { componentsWithUnknownDisks } from '../../model/disks/account/stated-disks';
 import { isAnyDiskFullerThan } from '../../model/disks/fill-date';
 import { deadlineName } from '../../model/results/size/dates';
+import { fileSystemShareOf } from '../../model/sizing/file-system';
 import { firstTimeOf } from '../../model/sizing/forecast/deadline';
 
 const writesStop = tr(

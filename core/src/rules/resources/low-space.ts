@@ -50,10 +50,10 @@ export const lowSpace: Rule = {
       template:
         unit.kind === 'sizeOnDisk'
           ? tr(
-              'The {data} do not fit: these stores hold {fits} before PD counts them as {share} full and places nothing more. Add stores or disks.',
+              'The {data} do not fit: these stores hold {fits}. PD stops filling them at {share}. Add stores or disks.',
             )
           : tr(
-              'The planned {data} do not fit: these stores hold {fits} ({low}–{high} depending on compression) before PD counts them as {share} full and places nothing more. Add stores or disks.',
+              'The planned {data} do not fit: these stores hold {fits} ({low}–{high} depending on compression). PD stops filling them at {share}. Add stores or disks.',
             ),
       args: {
         data: dataAmount(data.mid * described.demand.growing.data(0, 'mid'), unit),

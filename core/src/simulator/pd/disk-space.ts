@@ -4,8 +4,8 @@ import { groupBy } from '../../base/collections/maps';
 import { typicalFill } from '../../base/facts/assumed-fill';
 import { assumedDiskBytes } from '../../model/description/data';
 import type { Description } from '../../model/description/describe';
-import { fileSystemShareOf } from '../../model/disks/account/file-system';
 import { storeDisks } from '../../model/disks/account/store-disks';
+import { fileSystemShareOf } from '../../model/sizing/file-system';
 import { assumedCapacityOf } from './assumed-fill';
 import type { StoreFigures } from './store-figures';
 

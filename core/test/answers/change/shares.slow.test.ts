@@ -40,7 +40,8 @@ describe('a change ends with disks as full as `size` says for the new files', ()
       const figure = (key: string) => Number(sized.result.figures.find((one) => one.name === key)?.value);
       const [actual, expected] =
         component === 'tikv'
-          ? [effects.findLast(({ fill }) => fill !== null)?.fill ?? 0, figure('tikv.diskUse')]
+          ? // `tikv.diskUse` is a share of the 79 % that data may fill.
+            [effects.findLast(({ fill }) => fill !== null)?.fill ?? 0, figure('tikv.diskUse') * 0.79]
           : [
               effects.reduce((sum, { bytesMoved }) => sum + bytesMoved, 0),
               copied * figure('tiflash.perReplica'),

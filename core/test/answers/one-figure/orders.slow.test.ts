@@ -66,14 +66,14 @@ describe('the cause of a delivery', () => {
 
   it('stands beside the first delivery in a finding, and not beside the total', () =>
     assert.match(
-      findingOf(filesOf({ fill: 0.5, sale: 3, cpu: idle })),
+      findingOf(filesOf({ fill: 0.468, sale: 3, cpu: idle })),
       /^Order 3 TiKV before \w+ 2027: no disk space to repair a lost store\. In total, add \d+ TiKV\./,
     ));
 });
 
 describe('an order that is due now', () => {
   it('says until when the nodes are enough', () => {
-    const files = filesOf({});
+    const files = filesOf({ fill: 0.543 });
     assert.match(findingOf(files), / now\. The nodes are enough until \d+ January 2027, and then /);
     assert.match(sized(files).answer, /TiKV has enough nodes until \d+ January 2027\. From then on, /);
   });

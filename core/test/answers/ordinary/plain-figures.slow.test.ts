@@ -17,7 +17,7 @@ describe('the count of TiKV on a screen', () => {
   const rows: readonly (readonly [Layout, number, number])[] = [
     [{ stores: '2+2+2', fill: 0.3 }, 3, 6],
     [{ stores: '2+1+1', fill: 0.3 }, 3, 4],
-    [{ stores: '6', fill: 0.38, level: 'none' }, 3, 6],
+    [{ stores: '6', fill: 0.35, level: 'none' }, 3, 6],
     [{ stores: '7', fill: 0.3, level: 'none', replicas: 5 }, 5, 7],
   ];
   for (const [layout, least, shown] of rows)

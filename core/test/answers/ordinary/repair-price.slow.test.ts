@@ -16,7 +16,7 @@ const lone = (level: string, place: string) =>
 
 describe('the price of a repair', () => {
   // The last store is lost. The share is that of the Regions which end with more replicas in one domain: all that had a
-  // replica on the store if its domain has no other, and else what exceeds 80 % of its neighbour's disk.
+  // replica on the store if its domain has no other, and else what exceeds 75 % of its neighbour's disk.
   const rows: readonly (readonly [Layout, RegExp, number])[] = [
     [{ stores: '2+1+1', fill: 0.5 }, lone('zone', 'z[23]'), 1],
     [{ stores: '2+1+1' }, lone('zone', 'z[23]'), 1],
@@ -24,7 +24,11 @@ describe('the price of a repair', () => {
     [{ stores: '2+2+1', fill: 0.3, level: 'rack' }, lone('rack', 'r3'), 1],
     [{ stores: '2+1+1+1+1', fill: 0.3, replicas: 5 }, /two replicas in one zone\. Put the replacement/, 1],
     [{ stores: '3+3+1', fill: 0.2, replicas: 5 }, /3 replicas in one zone\. Losing/, 1],
-    [{ stores: '2+2+2', fill: 0.55 }, /fills the other disks .* two replicas in one zone/, (1.1 - 0.8) / 1.1],
+    [
+      { stores: '2+2+2', fill: 0.55 },
+      /fills the other disks .* two replicas in one zone/,
+      (1.1 - 0.75) / 1.1,
+    ],
     [{ stores: '2+2+2', fill: 0.3 }, none, 0],
     [{ stores: '2+1+1+1', fill: 0.3 }, none, 0],
     [{ stores: '1+1+1', fill: 0.3 }, none, 0],

@@ -70,10 +70,11 @@ describe('the assumed amount of data', () => {
       }
     });
 
-  for (const plan of ['workload: { sizeOnDisk: 6.75 TB }', 'observed: { storeUsed: 50 % }'])
+  // The assumed fill is 95 % of the limit, which is 74 % × 2/3. That is 46.9 % of 13.5 TB.
+  for (const plan of ['workload: { sizeOnDisk: 6.3315 TB }', 'observed: { storeUsed: 46.9 % }'])
     it(`gives the figures of “${plan}”`, () => {
       const assumed = run(filesOf('zones', 9, 0), 'zone=z0');
-      assert.match(assumed.timeAssumes ?? '', /50 % full/);
+      assert.match(assumed.timeAssumes ?? '', /46\.9 % full/);
       const figures = ({ repair, stores }: typeof assumed) => [
         [repair?.endsMs, repair?.bytes, repair?.regions],
         stores.map(({ after }) => after.peers),
@@ -95,8 +96,8 @@ describe('the assumed amount of data', () => {
   it('is halved for a larger loss, and the answer says how full the disks may be', () => {
     // The last store of the zone gets three times its data, so it may start at 80 % / 3.
     const result = run(filesOf('isolated', 9, 0), '10.0.0.1,10.0.0.4');
-    assert.match(result.timeAssumes ?? '', /25 % full/);
-    assert.match(stated(result, 'lowered-fill'), /at most 2[67][.\d]* % full/);
+    assert.match(result.timeAssumes ?? '', /23\.\d % full/);
+    assert.match(stated(result, 'lowered-fill'), /at most 25 % full/);
   });
 
   it('refuses no scale-in', () => {

@@ -187,7 +187,8 @@ describe('simulate', () => {
     assert.ok(stores.every(({ fullAtMs }) => fullAtMs === null));
     assert.match(
       verdict.sentence,
-      /There is room for all replicas if the disks are at most 5\d(?:\.\d)? % full/,
+      // Four stores take the data of six, up to 75 %.
+      /There is room for all replicas if the disks are at most (?:49|50)(?:\.\d)? % full/,
     );
     assert.equal(repair?.range?.endsMs.high, null);
   });

@@ -108,13 +108,13 @@ describe('a count', () => {
       isShared: true,
       sql: '',
       level: 'zone',
-      dataGb: 1600,
+      dataGb: 1300,
       qps: 80_000,
       growth: '0 %',
       more: 1.3,
     } satisfies Drawn;
     const savedTidb = (sharesDisks: boolean) =>
-      countsOf(drawn, sharesDisks).tidb - countsOf({ ...drawn, dataGb: 2100 }, sharesDisks).tidb;
+      countsOf(drawn, sharesDisks).tidb - countsOf({ ...drawn, dataGb: 1700 }, sharesDisks).tidb;
     assert.deepEqual([savedTidb(true), savedTidb(false)], [1, 0]);
   });
 
@@ -125,7 +125,7 @@ describe('a count', () => {
       tikv: [1, 1, 2],
       racks: 2,
       isShared: true,
-      dataGb: 1104,
+      dataGb: 1020,
       qps: 31_655,
       growth: '30 %',
     } satisfies Drawn;

@@ -33,16 +33,18 @@ describe('the headline of size on disks', () => {
     [
       'data: 2 TB',
       'hosts: { 10.0.1.1: { disk: 1 TB } }',
-      'unknown: 10.0.1.2:20160 needs a disk of at least 909 GB',
+      'unknown: 10.0.1.2:20160 needs a disk of at least 914 GB',
     ],
     ['data: 2 TB', disks('1 TB'), 'unknown: The data fits, but the load of TiDB and TiKV is unknown'],
     ['data: 2 TB, growth: 0, qps: 0', disks('1 TB'), 'ok: The nodes are enough for 12 months'],
     ['data: 3 TB', disks('1 TB'), 'failed: Add 3 TiKV now, for more disk space. You have 9 and need 12'],
-    ['data: 5 TB', disks('1 TB'), 'failed: Add 6 TiKV now, for more disk space. You have 9 and need 15'],
+    // The 3 TB of a zone take five disks of 740 GB, and a sixth stays free for a repair.
+    ['data: 5 TB', disks('1 TB'), 'failed: Add 9 TiKV now, for more disk space. You have 9 and need 18'],
+    // The 1.2 TB of a zone reach the 1.45 TB of two disks after 5.6 months.
     [
       'data: 2 TB, growth: 50 %/year',
       disks('1 TB'),
-      'warning: Add 3 TiKV before September 2030, for more disk space. You have 9 and need 12',
+      'warning: Add 3 TiKV before July 2030, for more disk space. You have 9 and need 12',
     ],
     [
       'data: 3 TB, growth: 50 %/year',

@@ -83,11 +83,11 @@ describe('Regions', () => {
 describe('stores needed', () => {
   const rows: readonly (readonly [string, string, number])[] = [
     [
-      'the text’s 20 TB at 0.4 on 4,096 GiB, below 80 %: nine, and one more in each zone',
+      'the text’s 20 TB at 0.4 on 4,096 GiB, below 75 %: nine, and one more in each zone',
       'compression_ratio: 0.4',
       12,
     ],
-    ['without compression: 18, and one more in each zone', 'compression_ratio: 1', 21],
+    ['without compression: 21, and one more in each zone', 'compression_ratio: 1', 24],
   ];
   for (const [title, formula, expected] of rows) {
     it(title, () => {
@@ -99,8 +99,8 @@ describe('stores needed', () => {
 
   it('are the same in every zone', () => {
     const plan = `workload: { data: 40 TB }\nobjectives: { repair: in-place }\nhardware: { tikv: { disk: 4 TB } }\n${plainFormulas}`;
-    // 40 TB on disks with 3.16 TB of room are 13 stores in each zone, and one may fail.
-    assert.equal(value(sized(topology(6, 3), plan), 'tikv.count'), 42);
+    // 40 TB on disks with 3 TB of room are 14 stores in each zone, and one may fail.
+    assert.equal(value(sized(topology(6, 3), plan), 'tikv.count'), 45);
   });
 
   it('never fall as the data grows', () => {
@@ -138,7 +138,7 @@ describe('stores needed', () => {
 describe('the most data that the disks hold', () => {
   it('is the disk space below PD’s low-space line, divided by the replicas', () => {
     const result = sized(topology(9, 3), `${disk}${plainFormulas}`);
-    assert.equal(value(result, 'storage.usable'), (9 * 2e12 * 0.8) / 3);
+    assert.equal(value(result, 'storage.usable'), (9 * 2e12 * 0.75) / 3);
     assert.equal(value(result, 'storage.capacity', 'cluster'), 18e12);
     assert.equal(value(result, 'storage.capacity', 'zone=z1'), 6e12);
     assert.equal(value(result, 'storage.capacity', '10.0.1.0:20160'), 2e12);
@@ -147,7 +147,7 @@ describe('the most data that the disks hold', () => {
   it('is bounded by the smallest of three zones', () => {
     const hosts = 'hosts: { 10.0.1.0: { disk: 1 TB } }\n';
     const result = sized(topology(3, 3), `${disk}${plainFormulas}${hosts}`);
-    assert.equal(Math.round(value(result, 'storage.usable') ?? 0), 0.8e12);
+    assert.equal(Math.round(value(result, 'storage.usable') ?? 0), 0.75e12);
   });
 
   it('is taken from the limits in the topology if there is no plan', () => {
@@ -229,9 +229,9 @@ describe('what was measured', () => {
       const result = sized(topology(4), plan);
       return (value(result, 'storage.logical') ?? 0) <= (value(result, 'storage.usable') ?? 0);
     };
-    // 80 % of a disk, less the placeholder file.
+    // 80 % of a disk, less ext4’s reserve and the placeholder file.
     for (const more of ['', ', regions: 900']) {
-      assert.deepEqual([fitting([78, more]), fitting([80, more])], [true, false]);
+      assert.deepEqual([fitting([73, more]), fitting([75, more])], [true, false]);
     }
   });
 
@@ -290,9 +290,9 @@ describe('growth', () => {
       1,
     );
   const rows: readonly (readonly [string, number])[] = [
-    // From 500 to 800 GB: 1.6 times. The month is the first one past the limit.
-    ['100 %/year', 9],
-    ['20 %/year', 31],
+    // From 500 to 750 GB: 1.5 times. The month is the first one past the limit.
+    ['100 %/year', 8],
+    ['20 %/year', 27],
     ['730 GB/year', 5],
     ['1 TB/day', 1],
   ];

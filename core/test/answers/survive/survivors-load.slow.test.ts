@@ -12,7 +12,7 @@ const survived = (plan: string) => resultOf(survive(threeZones(plan), { language
 const unequal =
   'observed: { tidbCpu: 60 % }\nhardware: { tidb: { cpu: 8 } }\nhosts: { 10.0.3.2: { cpu: 16 } }';
 const filled = (used: string) =>
-  `${placed}observed: { storeUsed: ${used} }\nhardware: { tikv: { disk: 1 TB } }`;
+  `${placed}observed: { storeUsed: ${used}, otherFiles: 0 }\nhardware: { tikv: { disk: 1 TB } }`;
 
 describe('the load on the survivors', () => {
   const rows = [

@@ -95,12 +95,12 @@ catalogue: [{ name: large, cpu: 48, memory: 192 GiB, disk: 8 TB }]
 
 describe('a catalogue with too few machines for separate roles', () => {
   const small = 'workload: { innodbSize: 350 GB, qps: 15k }\n';
-  // Three disks of 3.2 TB hold 7.6 TB below the limit. Four keep one free for a repair, so 9 TB take five.
+  // A disk of 3.2 TB holds 74 %, or 2.37 TB. So 8.4 TB take four, and a fifth stays free for a repair.
   const rows = [
     ['three servers', small + servers(3), 3],
     ['three servers in three zones', small + zone + servers(4), 3],
-    ['more data', `workload: { sizeOnDisk: 9 TB, qps: 1k }\n${servers(7)}`, 5],
-    ['too much data', `workload: { sizeOnDisk: 9 TB, qps: 1k }\n${servers(4)}`, undefined],
+    ['more data', `workload: { sizeOnDisk: 8.4 TB, qps: 1k }\n${servers(7)}`, 5],
+    ['too much data', `workload: { sizeOnDisk: 8.4 TB, qps: 1k }\n${servers(4)}`, undefined],
     ['two servers', small + servers(2), undefined],
     ['servers that may not run TiDB', small + servers(3, ', for: [tikv, pd]'), undefined],
   ] as const;

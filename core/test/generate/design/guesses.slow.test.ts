@@ -44,9 +44,9 @@ describe('the guesses of a design', () => {
   });
 
   it('name the count that a design for the other value has', () => {
-    const [grown] = designed(planOf('data: 5 TB, growth: 30 %/year')).result.designs;
+    const [grown] = designed(planOf('data: 4.68 TB, growth: 30 %/year')).result.designs;
     const stores = grown?.nodes.find(({ component }) => component === 'tikv')?.count;
-    const steady = planOf('data: 5 TB', 'formulas: { compression_ratio: 0.4 }');
+    const steady = planOf('data: 4.68 TB', 'formulas: { compression_ratio: 0.4 }');
     const today = designed(steady).result.designs[0]?.nodes[0]?.count;
     assert.equal(
       guesses(steady)[0]?.sentence,

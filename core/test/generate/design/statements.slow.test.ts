@@ -4,7 +4,7 @@ import { designTitle } from '#core/present/summaries/design/comparison';
 import { stated } from '../../stated';
 import { ask, catalogue, designed, screenOf } from './wishes';
 
-const nineStores = 'workload: { data: 8 TB, qps: 40k }\nobjectives: { survive: zone }\n';
+const nineStores = 'workload: { data: 7.5 TB, qps: 40k }\nobjectives: { survive: zone }\n';
 const brief = { onlyCheapest: false, isBrief: true };
 
 describe('the first screen of design', () => {

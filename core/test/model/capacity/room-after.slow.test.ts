@@ -53,10 +53,10 @@ describe('the room for a repair', () => {
     // stores in each zone, % full, isolated, lost stores, room
     [[1, 1, 1], 78, false, [0], 'ample'],
     [[2, 2, 2], 35, false, [0], 'ample'],
-    [[2, 2, 2], 38, false, [0], 'ample'],
-    [[2, 2, 2], 39.3, false, [0], 'tight'],
+    [[2, 2, 2], 35.5, false, [0], 'ample'],
+    [[2, 2, 2], 36.8, false, [0], 'tight'],
     [[2, 2, 2], 45, false, [0], 'fills'],
-    [[2, 2, 2], 39.8, true, [0], 'fills'],
+    [[2, 2, 2], 37.3, true, [0], 'fills'],
     [[2, 2, 2], 45, true, [0], 'short'],
     [[2, 2, 2], 70, false, [0], 'short'],
     [[2, 2, 2], 45, false, [0, 1], 'ample'],

@@ -352,9 +352,10 @@ describe('the curve', () => {
       '0 s, fail: "store=10.0.1.3:20160", how: fullDisk',
       '1 min, heal: "store=10.0.1.3:20160"',
     ]);
+    // The 5 % that ext4 reserves are no part of a fill.
     assert.deepEqual(
-      [curve[0], curve.at(-1)].map((point) => point?.usedShare[2]?.toFixed(1)),
-      ['1.0', '0.3'],
+      [curve[0]?.usedShare[2]?.toFixed(2), curve.at(-1)?.usedShare[2]?.toFixed(1)],
+      ['0.95', '0.3'],
     );
   });
 

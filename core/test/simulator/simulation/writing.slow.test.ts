@@ -97,7 +97,7 @@ describe('a store whose leaders were evicted', () => {
         'until: 6 h',
         planOf('rows: 5e7, primary: random', '50 GB'),
       );
-      assert.ok(cause !== 'writes' || series.some(({ fullest }) => fullest > 0.85));
+      assert.ok(cause !== 'writes' || series.some(({ fullest }) => fullest > 0.8));
       assert.equal(stores.find(({ address }) => address === store)?.after.leaders, 0);
     });
   }

@@ -89,7 +89,7 @@ describe('the Raft log that is kept for an absent store, with 1,000 Regions of 2
     assert.equal(writes.keptLog?.fillsDisk, false);
   });
 
-  // 1 TB less 145 GB in use, the placeholder and the reserve leave 795 GB, which take 5.5 h at 40 MB/s.
+  // 1 TB less 145 GB in use, the placeholder and both reserves leave 745 GB, which take 5.2 h at 40 MB/s.
   const unlimited = {
     stores: 3,
     tikv: `${uncompressed}, raftstore.raft-log-gc-size-limit: 2GB, raftstore.raft-log-gc-count-limit: 9000000`,
@@ -99,7 +99,7 @@ describe('the Raft log that is kept for an absent store, with 1,000 Regions of 2
     it(`fills a disk at the same time in a simulation of ${until}`, () => {
       const scenario = scenarioOf(until, fail(3), '{ at: 7 h, heal: store=10.0.0.3:20160 }');
       const { writes, client } = simulated({ ...unlimited, scenario });
-      assertNear(writes.fullMs, 5.5 * 3_600_000, 0.05);
+      assertNear(writes.fullMs, 5.2 * 3_600_000, 0.05);
       // The election and the refused writes are two interruptions, so the time since the failure is no downtime.
       assert.equal(usualDowntimeMs({ client, writes }), undefined);
     });
@@ -107,6 +107,6 @@ describe('the Raft log that is kept for an absent store, with 1,000 Regions of 2
 
   it('gets a note on when it will fill a disk, if the simulation ends before that', () => {
     const result = simulated({ ...unlimited, scenario: scenarioOf('1 h', fail(3)) });
-    assert.match(stated(result, 'log-later'), /fills a disk after about 5\.[3-6] h/);
+    assert.match(stated(result, 'log-later'), /fills a disk after about 5(?:\.[1-3])? h/);
   });
 });

@@ -140,11 +140,11 @@ expect: [{ hottest: "<= ${100 * hottest} %" }, { hottest: ">= ${100 * hottest} %
 
 describe('disks that grow by 3.75 GB a day from 386 GB', () => {
   const workload = '{ data: 1 TB, growth: 10 GB/day }';
-  // The start has 10 GiB of Raft log and a fifth of the reserve besides 375 GB of data.
+  // The start has 10 GiB of Raft log and a fifth of the reserve besides 375 GB of data. ext4 reserves 50 GB.
   const rows = [
-    { reserve: '5GB', placeholder: 10e9, stops: 950e9 },
-    { reserve: '300GB', placeholder: 64.4e9, stops: 678e9 },
-    { reserve: '0MB', placeholder: 0, stops: 1000e9 },
+    { reserve: '5GB', placeholder: 10e9, stops: 900e9 },
+    { reserve: '300GB', placeholder: 64.4e9, stops: 628e9 },
+    { reserve: '0MB', placeholder: 0, stops: 950e9 },
   ];
   for (const { reserve, placeholder, stops } of rows) {
     it(`refuse writes at ${stops / 1e9} GB with a reserve-space of ${reserve}`, () => {

@@ -87,7 +87,8 @@ describe('the day on which a plan file is judged', () => {
   for (const [flags, neededBy] of [
     ['', '2026-04-30'],
     [' --size-on-disk 7.2TB', '2026-09-26'],
-    [' --set observed.storeUsed=1.2TB', '2026-09-26'],
+    // Beside a measured fill, other files of 0 leave no placeholder file. So 0.8 TB are left, or 100 days.
+    [' --set observed.storeUsed=1.2TB', '2026-10-09'],
     [' --size-on-disk 7.2TB --set asOf=2026-03-01', '2026-05-27'],
     [' --set workload.growthOnDisk=4GB/day', '2026-07-27'],
     [' --growth 20%', '2026-08-06'],

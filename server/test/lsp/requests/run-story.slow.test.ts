@@ -60,8 +60,9 @@ describe('language server: the file alone tells a failure', () => {
       'a zone whose replicas do not fit elsewhere',
       plan,
       { fail: 'zone=az2' },
-      /^\? Simulated: az2 is down · \d\d s of downtime · no data lost · the repair stops at 9[0-2] %$/,
-      /\| CPU 36 % → 5[34] %\n▲ 4 of 6 TiKV are up \| Disks 55 % → 80 % full \| Memory \d\d %$/,
+      // Four disks take 20 points each of the 2 × 55 that are lost.
+      /^\? Simulated: az2 is down · \d\d s of downtime · no data lost · the repair stops at 7[2-4] %$/,
+      /\| CPU 36 % → 5[34] %\n▲ 4 of 6 TiKV are up \| Disks 55 % → 75 % full \| Memory \d\d %$/,
     ],
     [
       'a zone and half of another',

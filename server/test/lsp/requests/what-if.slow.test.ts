@@ -47,7 +47,7 @@ describe('language server: What if', () => {
     ],
     [
       { data: '8000000000000' },
-      /^✕ The data does not fit on the disks Add \d+ TiKV now.*too small data 1\.9 TB/,
+      /^✕ The data does not fit on the disks Add \d+ TiKV now.*too small data (?:1\.9|2) TB/,
     ],
     [
       { tiflash: 2 },

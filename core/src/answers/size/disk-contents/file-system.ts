@@ -3,14 +3,14 @@
 import { type Message, message, tr } from '../../../base/messages/message';
 import { printShare } from '../../../base/units/print';
 import type { Description } from '../../../model/description/describe';
-import { fileSystemShareOf } from '../../../model/disks/account/file-system';
 import { diskFills } from '../../../model/disks/fills';
+import { fileSystemShareOf } from '../../../model/sizing/file-system';
 import { shownLimitOf } from '../holds/holds';
 import { isUseMeasured } from './contents';
 
 const messages = {
   assumed: tr(
-    'The file system is assumed to reserve {share} of each TiKV disk, as a plain ext4 does. To replace that, set observed.otherFiles to a store’s capacity less its available and its used space.',
+    'The file system is assumed to reserve {share} of each TiKV disk, as a plain ext4 does. A measured observed.otherFiles replaces that. It is a store’s capacity less its available and its used space.',
   ),
   near: tr(
     'The file system (ext4) is assumed to reserve {share} of each disk. If yours reserves nothing, set observed.otherFiles to 0.',

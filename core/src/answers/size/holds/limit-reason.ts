@@ -5,9 +5,9 @@ import { type Message, message, tr } from '../../../base/messages/message';
 import { paragraph } from '../../../base/messages/punctuation';
 import { printMostShare, printShare } from '../../../base/units/print';
 import type { Description } from '../../../model/description/describe';
-import { fileSystemShareOf } from '../../../model/disks/account/file-system';
 import { diskLimitsOf } from '../../../model/disks/account/limits';
 import type { Room } from '../../../model/disks/limit';
+import { fileSystemShareOf } from '../../../model/sizing/file-system';
 import { fullestPart, limitSentence, lostLevel, namesDisks, repairingPart } from './limit-sentence';
 
 const messages = {

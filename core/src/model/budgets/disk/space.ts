@@ -17,7 +17,6 @@ import { isBeyond } from '../../capacity/usage';
 import type { Description } from '../../description/describe';
 import { type Disk, usedDisks } from '../../description/disks';
 import { holdsRegions } from '../../description/stores';
-import { fileSystemShareOf } from '../../disks/account/file-system';
 import { storeDisks } from '../../disks/account/store-disks';
 import { fillWithoutGuess } from '../../disks/fills';
 import { sources } from '../../sizing/assumptions';
@@ -26,6 +25,7 @@ import type { Demand } from '../../sizing/demand';
 import { nonRegionPartsReader } from '../../sizing/disk/own-parts';
 import { bytesIn, type DiskPart, type Factor, lazyBytes } from '../../sizing/disk/part';
 import { diskSourceOf } from '../../sizing/disk-parts';
+import { fileSystemShareOf } from '../../sizing/file-system';
 import { componentsOf, type SingleBudget } from '../../sizing/own-budget';
 import {
   largeDiskFormula,

@@ -9,6 +9,7 @@ import type { Description } from '../../description/describe';
 import { instancesOf } from '../../sizing/components';
 import type { Demand } from '../../sizing/demand';
 import { diskBytesReader } from '../../sizing/disk-parts';
+import { fileSystemShareOf } from '../../sizing/file-system';
 import {
   keepsReserve,
   minReserveShare,
@@ -17,7 +18,6 @@ import {
   reserveBytesOn,
 } from '../../sizing/reserve';
 import type { Subject } from '../../sizing/subject';
-import { fileSystemShareOf } from './file-system';
 
 /** Each limit is a used fraction of the disk. A limit that does not apply is infinite. An assumption proves no refusal. */
 export interface DiskLimits {

@@ -19,6 +19,7 @@ tikv_servers:
 ${zones.map((zone) => store(zone, 1) + store(zone, 2)).join('')}`;
 const hardware = 'hardware: { default: { cpu: 16, memory: 64 GiB, disk: 2 TB } }';
 const measured = 'observed: { qps: 20000, tidbCpu: 40 %, tikvCpu: 15 % }';
+const noReserve = 'observed: { otherFiles: 0 }';
 const dated = (workload: string, rest = '', asOf = today) =>
   `asOf: ${asOf}\nworkload: { ${workload} }\n${hardware}\n${rest}`;
 const growing = 'sizeOnDisk: 6.6 TB, growthOnDisk: 10 GB/day';
@@ -56,7 +57,7 @@ describe('the chart of a purchase plan', () => {
     ],
     [
       'an archive that moves in',
-      dated(`${growing}, events: [{ from: 2027-03-01, sizeOnDisk: 2 TB }]`),
+      dated(`${growing}, events: [{ from: 2027-03-01, sizeOnDisk: 2 TB }]`, noReserve),
       {},
       'tikv disk-space',
       [6, 9],
@@ -69,7 +70,7 @@ describe('the chart of a purchase plan', () => {
       [6, 9],
     ],
     ['a lead time', dated(growing, 'objectives: { leadTime: 6 weeks }'), {}, 'tikv disk-space', [6, 9]],
-    ['a passed deadline', dated(growing, '', '2026-07-01'), {}, 'tikv disk-space', [6, 9]],
+    ['a passed deadline', dated(growing, noReserve, '2026-07-01'), {}, 'tikv disk-space', [6, 9]],
     [
       'repairs in place',
       dated('sizeOnDisk: 4 TB, growth: 50 %/year', 'objectives: { repair: in-place }'),
@@ -77,7 +78,13 @@ describe('the chart of a purchase plan', () => {
       'tikv disk-space',
       [6, 9],
     ],
-    ['no repair', dated(growing), { months: 24, option: 'objective' }, 'tikv disk-space', [6, 6, 9]],
+    [
+      'no repair',
+      dated(growing, noReserve),
+      { months: 24, option: 'objective' },
+      'tikv disk-space',
+      [6, 6, 9],
+    ],
     ['a tried growth', dated(growing), {}, 'tikv disk-space', [6, 9, 12], { growth: 1 }],
     ['tried stores', dated(growing), {}, 'tikv disk-space', [6, 12], { tikv: 12 }],
   ];

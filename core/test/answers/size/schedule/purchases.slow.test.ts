@@ -16,10 +16,11 @@ describe('the dated purchases', () => {
   // The figures are those of 1 January 2027. A line is: what, the last good day, and the last day of the nodes.
   const rows: readonly (readonly [string, Dated, readonly string[]])[] = [
     ['1.05 TB ÷ 11 GB are 95.5 days', { workload: steady }, ['3 TiKV 2027-04-06']],
+    // Beside a measured fill, other files of 0 leave no placeholder file, so five disks hold 8 TB.
     [
-      'a growth on disk is not converted beside a share: 1.3 TB ÷ 11 GB are 118.2 days',
+      'a growth on disk is not converted beside a share: 1.4 TB ÷ 11 GB are 127.3 days',
       { workload: 'growthOnDisk: 11 GB/day, qps: 1k', more: 'observed: { storeUsed: 55 % }' },
-      ['3 TiKV 2027-04-29'],
+      ['3 TiKV 2027-05-08'],
     ],
     [
       'nor beside another size on disk',
@@ -27,7 +28,7 @@ describe('the dated purchases', () => {
         workload: 'sizeOnDisk: 3 TB, growthOnDisk: 11 GB/day, qps: 1k',
         more: 'observed: { storeUsed: 55 % }',
       },
-      ['3 TiKV 2027-04-29'],
+      ['3 TiKV 2027-05-08'],
     ],
     [
       'a share needs no disk size: ln(65.83 / 55) / ln(1.4) years are 195.02 days',

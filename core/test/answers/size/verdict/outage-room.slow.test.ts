@@ -43,7 +43,7 @@ tikv_servers: [${stores.join(', ')}]
   const plan = `version: v8.5.1
 hardware: { default: { cpu: 32, memory: 64 GiB }, tikv: { cpu: 32, memory: 64 GiB, disk: 1000 GB } }
 workload: { tables: [${table}], ${workload} }
-observed: { ${observed} }
+observed: { ${observed}${observed && ', '}otherFiles: 0 }
 ${more}
 `;
   return [

@@ -3,11 +3,11 @@
  * A store's used space does not show it, so it lowers the limits and is no part of a fill.
  */
 
-import { remembered } from '../../../base/collections/remembered';
-import { type Cluster, type Instance, isTiKV } from '../../../input/cluster/cluster';
-import { volumeKindOf } from '../../../input/formats/operator/volume-kind';
-import { raisedReserveShare } from '../../sizing/reserve';
-import type { Subject } from '../../sizing/subject';
+import { remembered } from '../../base/collections/remembered';
+import { type Cluster, type Instance, isTiKV } from '../../input/cluster/cluster';
+import { volumeKindOf } from '../../input/formats/operator/volume-kind';
+import { raisedReserveShare } from './reserve';
+import type { Subject } from './subject';
 
 /** A plain `mkfs.ext4`, as in TiDB's manual (check-before-deployment), reserves this share. Source: mke2fs(8), `-m`. */
 const ext4Share = 0.05;
