@@ -9,7 +9,7 @@ import type { Operator } from '../../engines/placement/model/operator';
 import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';
 import type { OperatorWhy, RefusalResult, StoreName } from '../../model/results/why-result';
-import { fileSystemShareOf } from '../../model/sizing/file-system';
+import { fileSystemShareOf } from '../../model/sizing/reserve';
 import { stepMessage } from './messages/operators';
 import { refusalMessage } from './messages/refusals';
 

@@ -17,7 +17,7 @@ import { downTimeMs, isDisconnected, isSlow, isUp, legacyState } from '../../eng
 import type { Description } from '../../model/description/describe';
 import { storeDisks } from '../../model/disks/account/store-disks';
 import type { StoreState } from '../../model/results/simulation/store-result';
-import { fileSystemShareOf } from '../../model/sizing/file-system';
+import { fileSystemShareOf } from '../../model/sizing/reserve';
 
 /** Returns a store's state. A store that PD records as Up is Disconnected or Down if its last heartbeat is too old. */
 export function storeStateOf({ nowMs, config }: ClusterView, store: Store): StoreState {

@@ -6,8 +6,8 @@ import { diskLimitsOf } from '../../model/disks/account/limits';
 import { componentsWithUnknownDisks } from '../../model/disks/account/stated-disks';
 import { isAnyDiskFullerThan } from '../../model/disks/fill-date';
 import { deadlineName } from '../../model/results/size/dates';
-import { fileSystemShareOf } from '../../model/sizing/file-system';
 import { firstTimeOf } from '../../model/sizing/forecast/deadline';
+import { fileSystemShareOf } from '../../model/sizing/reserve';
 
 const writesStop = tr(
   'Without more space, the disks are expected to last until {when}. TiKV then refuses writes.',

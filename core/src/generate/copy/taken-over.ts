@@ -11,7 +11,7 @@ import type { Plan } from '../../input/formats/plan/plan';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
 import { measuredFillStep, storeDisks } from '../../model/disks/account/store-disks';
-import { fileSystemShareOf } from '../../model/sizing/file-system';
+import { fileSystemShareOf } from '../../model/sizing/reserve';
 import type { OpenedCluster, Proposal } from '../../workspace/proposal/proposal';
 import { descriptionOf } from '../../workspace/proposal/proposal';
 import type { ControlEdits } from '../what-if/control-definition';

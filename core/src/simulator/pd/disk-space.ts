@@ -5,7 +5,7 @@ import { typicalFill } from '../../base/facts/assumed-fill';
 import { assumedDiskBytes } from '../../model/description/data';
 import type { Description } from '../../model/description/describe';
 import { storeDisks } from '../../model/disks/account/store-disks';
-import { fileSystemShareOf } from '../../model/sizing/file-system';
+import { fileSystemShareOf } from '../../model/sizing/reserve';
 import { assumedCapacityOf } from './assumed-fill';
 import type { StoreFigures } from './store-figures';
 

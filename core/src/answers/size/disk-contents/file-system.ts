@@ -4,7 +4,7 @@ import { type Message, message, tr } from '../../../base/messages/message';
 import { printShare } from '../../../base/units/print';
 import type { Description } from '../../../model/description/describe';
 import { diskFills } from '../../../model/disks/fills';
-import { fileSystemShareOf } from '../../../model/sizing/file-system';
+import { fileSystemShareOf } from '../../../model/sizing/reserve';
 import { shownLimitOf } from '../holds/holds';
 import { isUseMeasured } from './contents';
 

@@ -7,7 +7,7 @@ import { printMostShare, printShare } from '../../../base/units/print';
 import type { Description } from '../../../model/description/describe';
 import { diskLimitsOf } from '../../../model/disks/account/limits';
 import type { Room } from '../../../model/disks/limit';
-import { fileSystemShareOf } from '../../../model/sizing/file-system';
+import { fileSystemShareOf } from '../../../model/sizing/reserve';
 import { fullestPart, limitSentence, lostLevel, namesDisks, repairingPart } from './limit-sentence';
 
 const messages = {

@@ -19,8 +19,8 @@ import { storeDisks, storedSizeOf } from '../../../model/disks/account/store-dis
 import { isMostlyLog, keptLogBytes, logRuleOf, longestOutageMinutes } from '../../../model/disks/kept-log';
 import { levelName } from '../../../model/results/names';
 import type { OutageRoom } from '../../../model/results/size/outage-room';
-import { fileSystemShareOf } from '../../../model/sizing/file-system';
 import type { IntervalEnd } from '../../../model/sizing/intervals';
+import { fileSystemShareOf } from '../../../model/sizing/reserve';
 import { Costs } from '../../../simulator/writes/costs';
 import { steadyWrites } from '../../../simulator/writes/steady';
 import { storeOutages } from '../../judge/store-outages';

@@ -25,9 +25,9 @@ import type { Demand } from '../../sizing/demand';
 import { nonRegionPartsReader } from '../../sizing/disk/own-parts';
 import { bytesIn, type DiskPart, type Factor, lazyBytes } from '../../sizing/disk/part';
 import { diskSourceOf } from '../../sizing/disk-parts';
-import { fileSystemShareOf } from '../../sizing/file-system';
 import { componentsOf, type SingleBudget } from '../../sizing/own-budget';
 import {
+  fileSystemShareOf,
   largeDiskFormula,
   minReserveShare,
   placeholderBytesOn,

@@ -9,8 +9,8 @@ import type { Description } from '../../description/describe';
 import { instancesOf } from '../../sizing/components';
 import type { Demand } from '../../sizing/demand';
 import { diskBytesReader } from '../../sizing/disk-parts';
-import { fileSystemShareOf } from '../../sizing/file-system';
 import {
+  fileSystemShareOf,
   keepsReserve,
   minReserveShare,
   placeholderShareOfReserve,

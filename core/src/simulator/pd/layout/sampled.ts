@@ -14,7 +14,7 @@ import { assumedFillOf } from '../../../model/capacity/losses/assumed-fill';
 import { tikvCopies, tikvRulesKey } from '../../../model/description/classes';
 import type { Description } from '../../../model/description/describe';
 import type { DescribedStore } from '../../../model/description/stores';
-import { fileSystemShareOf } from '../../../model/sizing/file-system';
+import { fileSystemShareOf } from '../../../model/sizing/reserve';
 
 /** The disk size that is assumed if disks are unknown. Any value works, because PD then counts only Regions. */
 const placeholderDiskBytes = 1e12;
