@@ -94,7 +94,7 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
   await tally.step('a lens names the saving, and one click in Capacity makes it the proposal', async () => {
     await workbench.closeAll();
     await workbench.openFile('trial/idle.yaml');
-    const lens = page.locator('.codelens-decoration a', { hasText: /6\sof\s15\s\w+\swould/ });
+    const lens = page.locator('.codelens-decoration a', { hasText: /Needs\s6\sTiKV,\shas\s15/ });
     await lens.waitFor();
     await workbench.screenshot('saving-lens');
     await workbench.clickUntil(lens, workbench.tab('Report'));
