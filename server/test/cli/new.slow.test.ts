@@ -35,7 +35,7 @@ describe('regionwise new', () => {
   });
 
   for (const [args, stores, zones] of [
-    ['--data 8TB --qps 40k --zones 3', 9, 'z1 z2 z3'],
+    ['--data 8TB --qps 40k --zones 3', 12, 'z1 z2 z3'],
     ['--data 8TB --zones a,b,c', 9, 'a b c'],
     ['--qps 2000', 3, ''],
   ] as const)

@@ -9,7 +9,7 @@ import { Desk } from './command';
 /** Six TiKV with 1.1 TB of 2 TB each. A zone that loses one of its two has no room for the repair. */
 const plan = `objectives: { survive: host }
 workload: { qps: 5000, growth: 3 %/month }
-observed: { storeUsed: 1.1 TB }
+observed: { storeUsed: 1.1 TB, otherFiles: 0 }
 hardware: { default: { cpu: 16, memory: 64 GiB, disk: 2 TB } }
 prices: { node: 1000 USD/month }
 `;
