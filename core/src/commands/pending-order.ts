@@ -150,7 +150,8 @@ export function* pendingOrder(
     orders.set(option.kind, orderOf(whole, option));
     yield;
   }
-  const chosen = kind ?? recommended;
+  // An option that is already applied is gone, but the files may still need its later orders.
+  const chosen = kind && orders.has(kind) ? kind : recommended;
   return {
     size: withFields(sized.result, { cluster: files.cluster.name }),
     today,

@@ -19,13 +19,13 @@ const files = [
 ];
 
 /** Returns the files after *Apply* of a remedy. */
-function applied(remedy: RemedyKind) {
-  const workspace = openWorkspace(files);
+function applied(remedy: RemedyKind, start = files) {
+  const workspace = openWorkspace(start);
   const [cluster] = workspace.clusters;
   assert.ok(cluster);
   const changes = new WhatIf(workspace, cluster, { language: 'en' }).changes({ remedy });
   assert.ok(changes.ok && changes.result.length > 0);
-  return changedFiles(files, changes.result);
+  return changedFiles(start, changes.result);
 }
 
 describe('the purchase request', () => {
@@ -53,6 +53,18 @@ describe('the purchase request', () => {
       assert.match(before, /\| Order \|/);
       assert.equal(request(`wanted/shop --deployed today/shop --choose ${kind}`), before);
       assert.doesNotMatch(request('wanted/shop --deployed wanted/shop'), /\| Order \|/);
+    });
+
+  // With ext4's reserve, the first order no longer lasts the year.
+  for (const kind of ['nodes', 'machines'] as const)
+    it(`for the remedy “${kind}” keeps its second order after Apply`, () => {
+      const reserved = files.map((file) => ({ ...file, text: file.text.replace(', otherFiles: 0', '') }));
+      write('today/shop', reserved);
+      write('wanted/shop', applied(kind, reserved));
+      const before = request(`today/shop --choose ${kind}`);
+      assert.equal(before.match(/^\|.* × TiKV/gm)?.length, 2, before);
+      for (const choice of ['', ` --choose ${kind}`])
+        assert.equal(request(`wanted/shop --deployed today/shop${choice}`), before);
     });
 
   /** Returns the request for larger machines, with another workload and no measurement. */
