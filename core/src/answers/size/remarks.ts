@@ -18,6 +18,7 @@ import { scaledSizeNotes } from '../../model/sizing/data-unit';
 import { regionCuresOf } from '../../model/sizing/tables/other-limits';
 import { speedNotes } from '../conditions/disk-speed';
 import { capacityNotes } from './disk-contents/capacity-setting';
+import { savedVolumeRemarks } from './disk-contents/saved-volumes';
 import { growthRemarks } from './growth-source';
 import {
   compressionNotes,
@@ -84,6 +85,7 @@ export function sizeRemarks(
   const statements = remarksFrom([
     warning('own-disks', 'disks:shared', 'vital', [ownDisksQuestion(described, orders, horizon)?.note]),
     warning('small-first-disk', 'disks:tiflash', 'main', smallFirstDiskNotes(cluster)),
+    ...savedVolumeRemarks(cluster, orders),
     warning('little-memory', 'least-machines', 'main', littleMemoryNotes(cluster)),
     { ...warning('unknown-disks', 'disks', 'main', unknownDiskNotes(described, horizon)), status: 'unknown' },
     {

@@ -15,7 +15,7 @@ import { familyOf } from '../../model/sizing/families';
 import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { acceptedEdits, type ControlDefinition } from './control-definition';
-import { limitOf, scaleLimits } from './limits';
+import { limitOf, savedVolumeBytes, scaleLimits } from './limits';
 import { plannedSize, type SizedResource, writePlannedSize } from './planned-sizes';
 import { localDisksRefusal, overriddenByDump, ownedByTiUP } from './refusals';
 import { gigabytes, sizeYaml } from './sizes';
@@ -30,6 +30,9 @@ const messages = {
   disk: tr('The disks of TiKV differ today. All get the new size.'),
   memory: tr('The memory of TiKV differs today. All get the new size.'),
   shrinks: tr('Kubernetes cannot shrink a volume. A running cluster needs new stores for this.'),
+  shrinksSaved: tr(
+    'The saved status shows volumes of {size}, which Kubernetes cannot shrink. Today’s stores keep them.',
+  ),
   exceedsType: tr(
     'The type {type} has less memory. Change `type` in the plan file to see what a larger one costs and allows.',
   ),
@@ -114,6 +117,7 @@ function sizeControl(
       const planChanges = writePlannedSize(proposal, resource, storesToEditInPlan, sizeYaml(bytes));
       const shrinks =
         resource === 'disk' && cluster.kubernetes !== undefined && distinctSizes.some((size) => size > bytes);
+      const [savedBytes] = shrinks ? stores.flatMap((store) => savedVolumeBytes(cluster, store) ?? []) : [];
       const hasOldPrice =
         distinctSizes.length > 0 && (plan?.prices.nodes.size ?? 0) > 0 && !followsHardware(plan, 'tikv');
       // A type in the plan follows the memory, but one from the label of a Kubernetes Node cannot.
@@ -123,7 +127,10 @@ function sizeControl(
       const notes: (Message | false)[] = [
         range !== undefined && editNote('assumption', messages[resource]),
         ...limitChanges.notes,
-        shrinks && editNote('problem', messages.shrinks),
+        shrinks &&
+          (savedBytes === undefined
+            ? editNote('problem', messages.shrinks)
+            : editNote('problem', messages.shrinksSaved, { size: print(savedBytes) })),
         exceedsType && editNote('assumption', messages.exceedsType, { type: type.name }),
         hasOldPrice && editNote('assumption', messages.priceUnchanged),
       ];

@@ -4,13 +4,20 @@ import type { Role } from '../../base/facts/roles';
 import { type Message, message, tr } from '../../base/messages/message';
 import { replaceScalar, setPath } from '../../base/text/edit/edit';
 import type { Edit, ScalarNode } from '../../base/text/tree/node';
-import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
+import { asMap, asScalar, asSequence, find, mapAt, scalarAt } from '../../base/text/tree/walk';
 import { parseKubernetesQuantity, parseSystemdSize } from '../../base/units/bytes';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { amountIn, instanceSettings } from '../../input/config/instance-settings';
 import { findPath } from '../../input/formats/keys';
-import { componentDisk, dataVolume, groupDisk, quantityOf } from '../../input/formats/operator/resources';
+import {
+  componentDisk,
+  dataVolume,
+  groupDisk,
+  quantityOf,
+  volumeRequests,
+  volumeSize,
+} from '../../input/formats/operator/resources';
 import { tiflashCapacityKey } from '../../input/formats/tiflash-capacity';
 import { cacheKeys } from '../../model/sizing/memory/cache-bytes';
 import { limitKeys, type NewSize, processLimitKey } from '../../model/sizing/memory/size-keys';
@@ -64,14 +71,25 @@ export function limitOf(cluster: Cluster, store: Instance, resource: SizedResour
   if (podSet !== undefined) {
     if (resource === 'memory') return quantityOf(podSet.container.limits.memory)?.value;
     const isOperatorV2 = cluster.kind === 'operator-v2';
-    return (isOperatorV2 ? groupDisk(podSet.pods, 'tikv') : componentDisk(podSet.pods, 'tikv', podSet.spec))
-      ?.value;
+    const claims = podSet.claims?.[podSet.instances.indexOf(store.id)];
+    return (
+      isOperatorV2 ? groupDisk(podSet.pods, 'tikv') : componentDisk(podSet.pods, 'tikv', podSet.spec, claims)
+    )?.value;
   }
   if (resource === 'disk')
     return amountIn(instanceSettings(cluster, 'tikv')(store).stated('raftstore.capacity')) || undefined;
   const key = `resource_control.${processLimitKey}`;
   const limit = findPath(asMap(store.node), key) ?? findPath(asMap(cluster.root), `global.${key}`);
   return parseSystemdSize(asScalar(limit?.value)?.text ?? '');
+}
+
+/** Returns the largest data volume of a TiKV's set of Pods, if a saved `status` shows any of another size than the request. */
+export function savedVolumeBytes(cluster: Cluster, store: Instance): number | undefined {
+  const podSet = podSetOf(cluster, store);
+  const request = podSet?.claims && volumeRequests(podSet.pods, store.role).get('tikv');
+  if (request === undefined) return undefined;
+  const sizes = podSet?.claims?.map((claims) => volumeSize(request, claims?.get('tikv')).value) ?? [];
+  return sizes.some((bytes) => bytes !== request.value) ? Math.max(...sizes) : undefined;
 }
 
 /** Returns the edits that multiply each store's limits, and the settings that depend on them, by that store's factor. */
@@ -138,6 +156,16 @@ export const scaledSettings: Scale<NewSize> = (cluster, instance, resource, fact
 /** Returns the edits that scale a Pod's size, a limit of `resource_control`, or the capacities of TiFlash's folders. */
 export const scaledLimit: Scale<Edit> = (cluster, instance, resource, factor) => {
   const podSet = podSetOf(cluster, instance);
+  const savedBytes = resource === 'disk' ? savedVolumeBytes(cluster, instance) : undefined;
+  if (podSet !== undefined && savedBytes !== undefined) {
+    // The request is not the size of such volumes, so it is replaced and not scaled.
+    const bytes = (limitOf(cluster, instance, 'disk') ?? savedBytes) * factor;
+    const limit = scalarAt(mapAt(podSet.pods, 'limits'), 'storage');
+    const needsOnlyLimit = limit !== undefined && factor > 1 && bytes < savedBytes;
+    return (needsOnlyLimit ? [limit] : podSizes(podSet, 'disk')).flatMap((size) =>
+      writeQuantity(size, bytes),
+    );
+  }
   if (podSet !== undefined)
     return resource === 'cpu'
       ? []
@@ -183,7 +211,10 @@ function podSizes({ pods, container }: PodSet, resource: SizedResource): ScalarN
 
 export function scaleQuantity(scalar: ScalarNode, factor: number): readonly Edit[] {
   const bytes = parseKubernetesQuantity(scalar.text);
-  if (!bytes) return [];
-  const text = kubernetesSize(Math.round(bytes * factor));
+  return bytes ? writeQuantity(scalar, bytes * factor) : [];
+}
+
+function writeQuantity(scalar: ScalarNode, bytes: number): readonly Edit[] {
+  const text = kubernetesSize(Math.round(bytes));
   return scalar.style === 'plain' ? [{ at: scalar, newText: text }] : replaceScalar(scalar, text);
 }

@@ -3,6 +3,7 @@
 import type { Role } from '../../base/facts/roles';
 import type { MapNode, Place, ScalarNode } from '../../base/text/tree/node';
 import type { Pod, PodTerm, Requirement, SpreadTerm } from '../../engines/scheduler/model';
+import type { Sourced } from './source';
 
 /** A set of identical Pods: a component of a TidbCluster, or a group of TiDB Operator v2. */
 export interface PodSet {
@@ -31,6 +32,22 @@ export interface PodSet {
   /** The configuration of the TiKV learner that runs inside TiFlash. Undefined for other roles. */
   readonly learnerConfig: MapNode | undefined;
   readonly failover?: PodFailover | undefined;
+  /** The volumes that a TidbCluster's `status` shows, in the order of `instances`. A new Pod has none. */
+  readonly claims?: readonly (Claims | undefined)[];
+}
+
+/** The volumes of one Pod, by the names of their claim templates. */
+export type Claims = ReadonlyMap<string, SavedClaim>;
+
+/** A volume that exists. `requestedBytes` is what the manifest asked for when it was saved. */
+export interface SavedClaim {
+  readonly capacity: WrittenQuantity;
+  readonly requestedBytes: number | undefined;
+}
+
+/** A quantity of a manifest, with the YAML value that states it. */
+export interface WrittenQuantity extends Sourced<number> {
+  readonly at: ScalarNode;
 }
 
 /** The Pods that TiDB Operator has added for failed ones, according to a TidbCluster's `status`. */

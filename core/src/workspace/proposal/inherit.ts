@@ -17,6 +17,7 @@ import { type PlannedCluster, type PlannedClusters, withMachineTypes, withPlanAp
 import { withTodaysPodLocations } from './pod-locations';
 import { underProposedLoad, withChangedData } from './proposed-plan';
 import { withTodaysState } from './todays-state';
+import { withTodaysVolumes } from './todays-volumes';
 
 /** Turns each cluster that has a base, or stores that are still to be deployed, into a proposal. */
 export function withProposals(planned: PlannedClusters): PlannedClusters {
@@ -61,7 +62,8 @@ export function asProposed(today: PlannedCluster, stated: PlannedCluster): Clust
   const running = todayUnder(today, stated.plan);
   const { version, tenants, tiflashStatements, assignments } = running.cluster;
   // A file cannot ask for a store's state, so only today's `offline: true` counts.
-  const own = withoutOfflineMarks(withFormerSubnets(stated.cluster, running.cluster), () => true);
+  const unmarked = withoutOfflineMarks(withFormerSubnets(stated.cluster, running.cluster), () => true);
+  const own = withTodaysVolumes(unmarked, running.cluster, stated.plan);
   const placement = isCopy(own, today.cluster)
     ? own.placement
     : proposedPlacement(running.cluster.placement, own.placement);

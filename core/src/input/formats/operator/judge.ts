@@ -13,6 +13,7 @@ import { compareTidbClusters } from './update/compare';
 import { compareGroups } from './update/compare-groups';
 import { compareSettings } from './update/compare-settings';
 import { compareVersions } from './update/compare-versions';
+import { shrunkSinceSaved } from './update/shrunk-volumes';
 import { componentsOf } from './validate/component';
 import { validateTidbCluster } from './validate/validate';
 import { refusedAtCreation, refusedAtUpdate } from './webhook';
@@ -35,6 +36,7 @@ export function judgeManifest(root: MapNode, isFragment: boolean): Finding[] {
   return [
     ...errors.filter(({ code }) => !isExcerpt || code !== 'operator/storage-request'),
     ...mergedByHabit(webhookErrors).map(asWarning),
+    ...shrunkSinceSaved(root),
   ];
 }
 

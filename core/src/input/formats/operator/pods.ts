@@ -5,7 +5,7 @@ import type { MapNode, Pair, ScalarNode, YamlNode } from '../../../base/text/tre
 import { asMap, find, scalarAt } from '../../../base/text/tree/walk';
 import type { Instance, Role } from '../../cluster/cluster';
 import type { Label } from '../../cluster/label';
-import type { Container, PodSet } from '../../cluster/pod-set';
+import type { Claims, Container, PodSet } from '../../cluster/pod-set';
 import { byDefault } from '../../cluster/source';
 import { configComponents } from '../../schemas/config/catalogue';
 import { withDirCapacities } from '../tiflash-capacity';
@@ -68,6 +68,8 @@ export interface PodSource {
   readonly annotations?: MapNode | undefined;
   /** The settings in a mounted Kubernetes ConfigMap, for a component without `config`. */
   readonly mounted?: YamlNode | undefined;
+  /** The volumes of the Pods that exist. */
+  readonly claims?: readonly Claims[];
 }
 
 /** Returns the Pods of a component of a TidbCluster. */
@@ -75,7 +77,14 @@ export function readPods(source: PodSource): Instance[] {
   const { component, role, suffix, pair } = source;
   const replicas = scalarAt(component, 'replicas');
   const configs = configsOf(component, role, source.mounted);
-  return podsOf(podNames(source.cluster, suffix, podCount(replicas), source.annotations), {
+  const throttles = podThrottles(component, role, suffix, configs.config);
+  const resourcesWith = (claims?: Claims) =>
+    withDirCapacities(
+      role,
+      configs.config,
+      podResources(source.container, componentDisk(component, role, source.spec, claims), throttles),
+    );
+  const pods = podsOf(podNames(source.cluster, suffix, podCount(replicas), source.annotations), {
     ...configs,
     role,
     section: `spec.${pair.key.text}`,
@@ -84,18 +93,14 @@ export function readPods(source: PodSource): Instance[] {
       role === 'tiflash'
         ? readLabels(configs.learnerConfig, 'server.labels', 'learner-config')
         : readLabels(configs.config, role === 'tikv' ? 'server.labels' : 'labels', 'config'),
-    resources: withDirCapacities(
-      role,
-      configs.config,
-      podResources(
-        source.container,
-        componentDisk(component, role, source.spec),
-        podThrottles(component, role, suffix, configs.config),
-      ),
-    ),
+    resources: resourcesWith(),
     place: pair,
     head: replicas ?? pair.key,
     node: component,
+  });
+  return pods.map((pod, index) => {
+    const claims = source.claims?.[index];
+    return claims === undefined ? pod : { ...pod, resources: resourcesWith(claims) };
   });
 }
 

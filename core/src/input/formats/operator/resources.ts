@@ -5,13 +5,14 @@
  */
 
 import { present } from '../../../base/collections/present';
+import { sum } from '../../../base/collections/sum';
 import type { Role } from '../../../base/facts/roles';
 import type { MapNode, ScalarNode, YamlNode } from '../../../base/text/tree/node';
-import { asMap, asScalar, asSequence, find, mapAt, scalarAt } from '../../../base/text/tree/walk';
+import { asMap, asScalar, find, itemsAt, mapAt, scalarAt } from '../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../base/units/bytes';
 import { isUnder } from '../../cluster/apply-plan';
 import type { Resources, Throttles } from '../../cluster/cluster';
-import type { Container } from '../../cluster/pod-set';
+import type { Claims, Container, SavedClaim, WrittenQuantity } from '../../cluster/pod-set';
 import { fromFile, type Sourced } from '../../cluster/source';
 import { findPath } from '../keys';
 import { readThrottles, throttleOf } from '../throttles';
@@ -67,27 +68,79 @@ export function claimsRequestedStorage(component: string): boolean {
   return component === 'pd' || component === 'tikv' || component === 'pump';
 }
 
-/** Returns the size of the data volume of a TidbCluster's component, or undefined if it has none. */
-export function componentDisk(component: MapNode | undefined, role: Role, clusterSpec?: MapNode) {
-  if (role === 'tiflash') return tiflashClaimedBytes(component);
+/**
+ * Returns the size that a TidbCluster's component `key` requests for each volume, by the name of its claim template.
+ * Source: `GetStorageVolumeName` and `GetStorageVolumeNameForTiFlash` in pkg/apis/pingcap/v1alpha1.
+ */
+export function volumeRequests(
+  component: MapNode | undefined,
+  key: string,
+): Map<string, WrittenQuantity | undefined> {
+  const requests = new Map<string, WrittenQuantity | undefined>();
+  if (claimsRequestedStorage(key))
+    requests.set(dataClaimName(key), quantityAt(mapAt(component, 'requests'), 'storage'));
+  if (key === 'tiflash')
+    for (const [index, claim] of itemsAt(component, 'storageClaims').entries())
+      requests.set(`data${index}`, quantityAt(mapAt(asMap(claim), 'resources', 'requests'), 'storage'));
+  else
+    for (const { map } of itemsOf(component, 'storageVolumes'))
+      requests.set(`${key}-${textOf(map, 'name')}`, quantityAt(map, 'storageSize'));
+  return requests;
+}
+
+/** Returns the name of the claim template that gets `requests.storage`. */
+export function dataClaimName(key: string): string {
+  return key === 'pump' ? 'data' : key;
+}
+
+/**
+ * Returns the size of one volume. A new one gets the request. One that exists keeps its capacity, unless the request
+ * has been changed to more than that.
+ */
+export function volumeSize(request: WrittenQuantity, claim: SavedClaim | undefined): WrittenQuantity {
+  if (claim === undefined || claim.capacity.value === request.value) return request;
+  return request.value !== claim.requestedBytes && request.value > claim.capacity.value
+    ? request
+    : claim.capacity;
+}
+
+/**
+ * Returns the size of the data volume of a TidbCluster's component, or undefined if it has none. `claims` are the
+ * volumes of a Pod that exists.
+ */
+export function componentDisk(
+  component: MapNode | undefined,
+  role: Role,
+  clusterSpec?: MapNode,
+  claims?: Claims,
+): Sourced<number> | undefined {
+  const requests = volumeRequests(component, role);
+  const sizeOf = (name: string) => {
+    const request = requests.get(name);
+    return request && volumeSize(request, claims?.get(name));
+  };
+  if (role === 'tiflash') {
+    const [list, sizes] = [find(component, 'storageClaims')?.value, [...requests.keys()].map(sizeOf)];
+    if (list === undefined || sizes.length === 0 || sizes.includes(undefined)) return undefined;
+    return fromFile(sum(sizes.map((size) => size?.value ?? 0)), list);
+  }
   if (role === 'ticdc') {
     const volumes = itemsOf(component, 'storageVolumes').map(({ map }) => ({
       paths: [textOf(map, 'mountPath')],
-      size: quantityAt(map, 'storageSize'),
+      size: sizeOf(`ticdc-${textOf(map, 'name')}`),
     }));
     return ticdcVolumeSize(component, volumes);
   }
-  const requestedSize = claimsRequestedStorage(role)
-    ? quantityAt(mapAt(component, 'requests'), 'storage')
-    : undefined;
-  if (requestedSize === undefined || role !== 'tikv') return requestedSize;
+  const size = sizeOf(dataClaimName(role));
+  if (size === undefined || role !== 'tikv') return size;
   // TiKV's capacity is the smaller of `limits.storage` and its file system's size
-  // (components/raftstore/src/store/worker/pd.rs). The file system normally has the requested size. A local volume is a
-  // whole disk regardless of the request, so there only the limit counts.
-  const capacity = quantityAt(mapAt(component, 'limits'), 'storage');
-  if (capacity === undefined || capacity.value <= 0) return requestedSize;
+  // (components/raftstore/src/store/worker/pd.rs). A local volume is a whole disk regardless of the request, so there
+  // only the limit counts, unless the size of that disk is known.
+  const limit = quantityAt(mapAt(component, 'limits'), 'storage');
+  if (limit === undefined || limit.value <= 0) return size;
   const storageClass = textOf(component, 'storageClassName') ?? textOf(clusterSpec, 'storageClassName');
-  return isLocalClass(storageClass ?? '') || capacity.value < requestedSize.value ? capacity : requestedSize;
+  const isSizeUnknown = isLocalClass(storageClass ?? '') && !claims?.has(role);
+  return isSizeUnknown || limit.value < size.value ? limit : size;
 }
 
 /** Returns the size of a group's data volume, or undefined if it has none. */
@@ -132,28 +185,15 @@ function ticdcVolumeSize(
   return volumes.find(({ paths }) => paths.some((path) => path && isUnder(directory, path)))?.size;
 }
 
-/** Returns the total size of TiFlash's volumes, or undefined if any size is unreadable. */
-function tiflashClaimedBytes(component: MapNode | undefined): Sourced<number> | undefined {
-  const claims = asSequence(find(component, 'storageClaims')?.value);
-  if (claims === undefined || claims.items.length === 0) return undefined;
-  let totalBytes = 0;
-  for (const claim of claims.items) {
-    const size = quantityAt(mapAt(asMap(claim), 'resources', 'requests'), 'storage');
-    if (size === undefined) return undefined;
-    totalBytes += size.value;
-  }
-  return fromFile(totalBytes, claims);
-}
-
 /** Returns the quantity under a key, or undefined if it is missing or invalid. */
-export function quantityAt(map: MapNode | undefined, key: string): Sourced<number> | undefined {
+export function quantityAt(map: MapNode | undefined, key: string): WrittenQuantity | undefined {
   return quantityOf(scalarAt(map, key));
 }
 
 /** Returns the quantity in a scalar, or undefined if it is missing or invalid. */
-export function quantityOf(scalar: ScalarNode | undefined): Sourced<number> | undefined {
+export function quantityOf(scalar: ScalarNode | undefined): WrittenQuantity | undefined {
   const value = scalar === undefined ? undefined : parseKubernetesQuantity(scalar.text);
-  return scalar === undefined || value === undefined ? undefined : fromFile(value, scalar);
+  return scalar === undefined || value === undefined ? undefined : { value, origin: 'file', at: scalar };
 }
 
 function findItemByName(map: MapNode | undefined, listKey: string, name: string): MapNode | undefined {

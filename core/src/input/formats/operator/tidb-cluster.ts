@@ -17,6 +17,7 @@ import { createdPod } from './pod/created-pod';
 import { readFailover } from './pod/failover-status';
 import { podNames } from './pod/pod-names';
 import { firstVersionOf, podVersion } from './pod/version';
+import { readClaims } from './pod/volume-status';
 import { instanceKey } from './pod-labels';
 import { configsOf, readPods } from './pods';
 import { withScheduling } from './scheduling';
@@ -54,6 +55,7 @@ export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place)
     if (role === 'pd') lacksPdConfigMap = !hasConfig && !mounted && digestOf(metadata, key) !== undefined;
     const pod = createdPod({ operator: 'v1', component: suffix, pods: component, spec, instance });
     const { container } = pod;
+    const claims = readClaims(root, key);
     const pods = readPods({
       cluster: name,
       suffix,
@@ -65,6 +67,7 @@ export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place)
       pair,
       annotations,
       mounted,
+      claims,
     });
     instances.push(...pods);
     if (component === undefined) continue;
@@ -74,6 +77,7 @@ export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place)
         {
           ...{ role, name: `spec.${key}`, instances: pods.map(({ id }) => id), head: pair.key },
           countAt: scalarAt(component, 'replicas') ?? pair.key,
+          ...(claims.length > 0 && { claims }),
           failover: readFailover(root, key, (count) =>
             podNames(name, suffix, pods.length + count, annotations).slice(pods.length),
           ),

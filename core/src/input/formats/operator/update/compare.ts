@@ -7,22 +7,13 @@ import type { Finding } from '../../../../base/findings/finding';
 import { tr } from '../../../../base/messages/message';
 import { sameJson } from '../../../../base/text/json/value';
 import type { MapNode, Place, YamlNode } from '../../../../base/text/tree/node';
-import {
-  asScalar,
-  asSequence,
-  find,
-  firstToken,
-  itemsAt,
-  mapAt,
-  scalarAt,
-} from '../../../../base/text/tree/walk';
-import { parseKubernetesQuantity } from '../../../../base/units/bytes';
+import { asSequence, find, firstToken, itemsAt, mapAt, scalarAt } from '../../../../base/text/tree/walk';
 import { components } from '../../../schemas/operator/tidb-cluster';
 import { decodeReplicas } from '../decode';
 import { effectiveJson } from '../json';
 import { manifestRisk } from '../problem';
-import { claimsRequestedStorage } from '../resources';
 import { componentOf, itemsOf, textOf } from '../validate/component';
+import { shrunkVolumes } from './shrunk-volumes';
 
 const messages = {
   appended: tr(
@@ -36,9 +27,6 @@ const messages = {
   ),
   reordered: tr(
     '{where} holds the same volumes in another order. A volume is identified by its position in the list: data0 would become what data1 was. Put them back in order.',
-  ),
-  shrunk: tr(
-    'The volume shrinks from {before} to {text}. Kubernetes cannot shrink it: the Pods that are there keep their size, new ones get the small one. Keep the size.',
   ),
   tiflash: tr(
     'This removes “tiflash” while it has Pods: TiDB Operator then ignores it, its Pods and stores stay, and PD still places Regions there. Remove the TiFlash replicas of all tables, scale it to 0, wait until the stores are gone, then remove it.',
@@ -61,13 +49,16 @@ export function compareTidbClusters(root: MapNode, old: MapNode): Finding[] {
     ...components.flatMap(({ key }) => {
       const [newComponent, oldComponent] = [componentOf(spec, key), componentOf(oldSpec, key)];
       if (newComponent === undefined || oldComponent === undefined) return [];
+      // Skip the list of volumes if the component had no Pods, because it is then recreated with the new volumes.
+      const listFindings =
+        replicasOf(oldComponent.map) === 0
+          ? undefined
+          : checkVolumeList(key, newComponent.map, oldComponent.map);
       return [
         ...checkDataSubDir(key, newComponent.map, oldComponent.map, newComponent.head),
-        ...(claimsRequestedStorage(key) ? checkStorageRequest(newComponent.map, oldComponent.map) : []),
-        // Skip the list of volumes if the component had no Pods, because it is then recreated with the new volumes.
-        ...(replicasOf(oldComponent.map) === 0
-          ? []
-          : checkVolumeList(key, newComponent.map, oldComponent.map)),
+        // The sizes in a list can only be compared if it has the same volumes.
+        ...shrunkVolumes(root, old, key, listFindings?.length === 0),
+        ...(listFindings ?? []),
       ];
     }),
   ];
@@ -97,22 +88,8 @@ function checkDataSubDir(
   return [manifestRisk('k8s/data-subdir-changed', place, messages.subDirectory, { name })];
 }
 
-function checkStorageRequest(newComponent: MapNode, oldComponent: MapNode): Finding[] {
-  const storage = (map: MapNode) => find(mapAt(map, 'requests'), 'storage')?.value;
-  return checkShrinking(storage(newComponent), storage(oldComponent));
-}
-
-function checkShrinking(newSize: YamlNode | undefined, oldSize: YamlNode | undefined): Finding[] {
-  const [scalar, oldScalar] = [asScalar(newSize), asScalar(oldSize)];
-  if (scalar === undefined || oldScalar === undefined) return [];
-  const [bytes, oldBytes] = [scalar, oldScalar].map(({ text }) => parseKubernetesQuantity(text));
-  if (bytes === undefined || oldBytes === undefined || bytes >= oldBytes) return [];
-  const args = { text: scalar.text, before: oldScalar.text };
-  return [manifestRisk('k8s/storage-shrunk', scalar, messages.shrunk, args)];
-}
-
 /**
- * Reports volumes that are added, removed, reordered or shrunk. TiFlash's volumes are identified by their position in
+ * Reports volumes that are added, removed or reordered. TiFlash's volumes are identified by their position in
  * the list, and those of other components by their name.
  */
 function checkVolumeList(name: string, newComponent: MapNode, oldComponent: MapNode): Finding[] {
@@ -159,7 +136,7 @@ function checkVolumeList(name: string, newComponent: MapNode, oldComponent: MapN
     const place = itemPlaces[firstChangedIndex] ?? newComponent;
     return [manifestRisk('k8s/storage-claims-reordered', place, messages.reordered, { where: listPath })];
   }
-  return isReordered ? [] : checkVolumeSizes(name, newComponent, oldComponent, listKey);
+  return [];
 }
 
 /** Returns the first of the old `storageVolumes` for which no new one has the same name and mount path. */
@@ -168,27 +145,6 @@ function firstUnmountedVolume(newComponent: MapNode, oldComponent: MapNode) {
     `${textOf(map, 'name')} ${textOf(map, 'mountPath')}`;
   const newMounts = itemsOf(newComponent, 'storageVolumes').map(mountOf);
   return itemsOf(oldComponent, 'storageVolumes').find((volume) => !newMounts.includes(mountOf(volume)));
-}
-
-/** Reports each volume of a list that is smaller than before. */
-function checkVolumeSizes(
-  name: string,
-  newComponent: MapNode,
-  oldComponent: MapNode,
-  listKey: string,
-): Finding[] {
-  const sizeOf = (map: MapNode | undefined): YamlNode | undefined => {
-    if (name !== 'tiflash') return find(map, 'storageSize')?.value;
-    return find(mapAt(map, 'resources', 'requests'), 'storage')?.value;
-  };
-  const oldItems = itemsOf(oldComponent, listKey);
-  return itemsOf(newComponent, listKey).flatMap(({ index, map }) => {
-    const oldItem =
-      name === 'tiflash'
-        ? oldItems.find((item) => item.index === index)
-        : oldItems.find((item) => textOf(item.map, 'name') === textOf(map, 'name'));
-    return checkShrinking(sizeOf(map), sizeOf(oldItem?.map));
-  });
 }
 
 /** Returns a text that is equal for equal JSON values, whatever the order of their keys. */
