@@ -17,6 +17,17 @@ export interface GitOpsSource {
   readonly edits: readonly MapNode[];
   /** The whole object. */
   readonly root: MapNode;
+  /** For Argo CD, the item of `source` or `sources`. It says how the folder is rendered. */
+  readonly options?: MapNode;
+  /** For Argo CD, the Application's `destination`. */
+  readonly destination?: MapNode | undefined;
+  /** True for a file of Argo CD's overrides, whose source is the folder of that file. `source` is then empty. */
+  readonly isOwnFolder?: true;
+}
+
+/** Returns whether a file is `.argocd-source.yaml` or `.argocd-source-NAME.yaml`, which override an Application's source. */
+export function isArgoOverride(path: string): boolean {
+  return /(?:^|\/)\.argocd-source(?:-[^/]+)?\.yaml$/.test(path);
 }
 
 /** Returns false for a text that surely has no such object, without parsing it. */
@@ -24,11 +35,19 @@ export function mayHaveDeliveries(text: string): boolean {
   return text.includes('.toolkit.fluxcd.io/') || text.includes('argoproj.io/');
 }
 
-export const deliveriesIn = remembered(({ text, documents }: ParsedFile): readonly GitOpsSource[] =>
-  mayHaveDeliveries(text) ? documents.flatMap(({ root }) => objectsOf(root)).flatMap(deliveriesOf) : [],
-);
+/** Returns the sources of all objects in a file, or the one of a file of Argo CD's overrides. */
+export const deliveriesIn = remembered(({ path, text, documents }: ParsedFile): readonly GitOpsSource[] => {
+  if (isArgoOverride(path)) {
+    const root = asMap(documents[0]?.root);
+    return root ? [{ ...applicationSource(root, root), source: '', isOwnFolder: true }] : [];
+  }
+  return mayHaveDeliveries(text)
+    ? documents.flatMap(({ root }) => objectsOf(root)).flatMap(deliveriesOf)
+    : [];
+});
 
-function deliveriesOf(root: MapNode): GitOpsSource[] {
+/** Returns the sources of one object. It has none unless it is an object of Flux or Argo CD. */
+export function deliveriesOf(root: MapNode): GitOpsSource[] {
   const spec = mapAt(root, 'spec');
   if (spec === undefined) return [];
   switch (`${textAt(root, 'apiVersion')?.split('/')[0]} ${textAt(root, 'kind')}`) {
@@ -51,12 +70,18 @@ function deliveriesOf(root: MapNode): GitOpsSource[] {
 function applicationSources(spec: MapNode, root: MapNode): GitOpsSource[] {
   return [mapAt(spec, 'source'), ...itemsAt(spec, 'sources').map(asMap)]
     .filter((source) => source !== undefined)
-    .map((source) => ({
-      tool: 'argocd app manifests',
-      source: textAt(source, 'path') ?? textAt(source, 'chart') ?? '',
-      edits: [mapAt(source, 'kustomize') ?? []].flat(),
-      root,
-    }));
+    .map((source) => ({ destination: mapAt(spec, 'destination'), ...applicationSource(source, root) }));
+}
+
+function applicationSource(options: MapNode, root: MapNode): GitOpsSource {
+  const source = textAt(options, 'path') ?? textAt(options, 'chart') ?? '';
+  return {
+    tool: 'argocd app manifests',
+    source,
+    edits: [mapAt(options, 'kustomize') ?? []].flat(),
+    root,
+    options,
+  };
 }
 
 /** Returns the `spec` of an ApplicationSet's template, and of those with which its generators override it. */
