@@ -1,6 +1,7 @@
 /** Follows a path of keys and list positions through an object, or through a patch of it. */
 
-import type { MapNode, Pair, SequenceNode, YamlNode } from '../../../base/text/tree/node';
+import type { MapNode, Pair, Place, SequenceNode, YamlNode } from '../../../base/text/tree/node';
+import { absolute } from '../../../base/text/tree/place';
 import { asMap, find, resolve, textAt } from '../../../base/text/tree/walk';
 
 /** A key of a map, or an item of a list. An item with a `name` is sought by that, as a merge patch does. */
@@ -60,4 +61,10 @@ export function operationsAt(patch: SequenceNode, path: readonly Step[]): Operat
     const rest = pointer.length > path.length ? undefined : path.slice(pointer.length);
     return agrees ? [{ node, rest }] : [];
   });
+}
+
+/** Returns whether a place lies within another of the same file. */
+export function contains(outer: Place, inner: Place): boolean {
+  const [a, b] = [absolute(outer), absolute(inner)];
+  return a.from <= b.from && b.to <= a.to;
 }

@@ -5,7 +5,7 @@ import { absolute, sourceOf } from '../../../base/text/tree/place';
 import { scalarOffsets } from '../../../base/text/tree/scalar-offsets';
 import { asScalar, find, resolve } from '../../../base/text/tree/walk';
 import type { BuiltObject } from '../build/types';
-import { follow, itemStep, operationsAt, type Reached, type Step } from './key-paths';
+import { contains, follow, itemStep, operationsAt, type Reached, type Step } from './key-paths';
 
 /** What a place covers in a printed object. */
 interface Covered {
@@ -43,11 +43,6 @@ export function originsOf(place: Place, printed: ParsedFile, objects: readonly B
     if (!origins.some((other) => touch(other, origin))) origins.push(origin);
   }
   return origins;
-}
-
-function contains(outer: Place, inner: Place): boolean {
-  const [a, b] = [absolute(outer), absolute(inner)];
-  return a.from <= b.from && b.to <= a.to;
 }
 
 const touch = (a: Place, b: Place) => a.block.path === b.block.path && (contains(a, b) || contains(b, a));
