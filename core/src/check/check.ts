@@ -10,13 +10,15 @@ import { render } from '../base/messages/message';
 import type { TextRange } from '../base/text/tree/lines';
 import type { Place } from '../base/text/tree/node';
 import { absolute } from '../base/text/tree/place';
+import { writtenPath } from '../input/cluster/rendered-path';
 import type { CheckedFile, CheckResult, FindingResult, FixResult } from '../model/results/check-result';
 import { countBySeverity } from '../model/results/severity';
 import { wholeClusters } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
+import { leftOutOf } from '../workspace/kustomize/doubts';
+import { kindOf } from '../workspace/kustomize/rendered-files';
 import { isAnswerable } from '../workspace/open';
 import { listWarnings } from '../workspace/record/findings';
-import { unappliedPatches } from '../workspace/unapplied-patches';
 import { type Analysis, type AnalysisOptions, analyse } from './analyse';
 import { fixesOf, offeredEdits } from './offered-fixes';
 
@@ -44,10 +46,10 @@ function offeredFixesOf(analysis: Analysis) {
  */
 export function toCheckResult(analysis: Analysis, offered = offeredFixesOf(analysis)): CheckResult {
   const files: CheckedFile[] = analysis.files
-    .filter((file) => !file.companion)
+    .filter((file) => !file.rendering && (!file.companion || analysis.byFile.get(file.path)?.length))
     .map((file) => ({
       path: file.path,
-      kind: file.read.kind,
+      kind: kindOf(file, analysis.layering),
       findings: (analysis.byFile.get(file.path) ?? []).map((finding) =>
         toFindingResult(finding, analysis, offered, (at) =>
           anchorOf(wholePlaceOf(at), file.parsed, file.read.kind === 'sql'),
@@ -55,11 +57,15 @@ export function toCheckResult(analysis: Analysis, offered = offeredFixesOf(analy
       ),
       ms: Math.round((analysis.ms.get(file.path) ?? 0) * 1000) / 1000,
     }));
-  const partPaths = new Set(analysis.clusters.flatMap(({ fragment, path }) => (fragment ? path : [])));
+  const partPaths = new Set(
+    analysis.clusters.flatMap(({ fragment, path }) =>
+      fragment && !analysis.layering?.parts.has(path) ? writtenPath(path) : [],
+    ),
+  );
   const fragments = files.flatMap(({ path }) => (partPaths.has(path) ? path : []));
   const warnings = wholeClusters(analysis).flatMap((cluster) =>
-    [...unappliedPatches(cluster, analysis), ...listWarnings(cluster, analysis)].map((note) =>
-      render(note, analysis.language),
+    [...leftOutOf(cluster, analysis).map(({ reason }) => reason), ...listWarnings(cluster, analysis)].map(
+      (note) => render(note, analysis.language),
     ),
   );
   const daysByPlan = new Map(

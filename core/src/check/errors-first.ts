@@ -22,10 +22,9 @@ import { type UnreadFile, unreadHeadlines } from '../workspace/record/entry';
 import type { IgnoredValue } from '../workspace/record/ignored-value';
 import { ignoredValues } from '../workspace/record/plan-values';
 import { unreadFiles } from '../workspace/record/record';
-import { renderingTool } from '../workspace/unapplied-patches';
 import type { Workspace } from '../workspace/workspace';
 import { clusterErrors } from './analyse';
-import { namedAsBase, withPatchCondition } from './base-only';
+import { withOverlayDoubts } from './overlay-verdict';
 import { refusesCluster } from './refusals';
 import { type Asked, uncountedIn } from './uncounted';
 
@@ -42,9 +41,6 @@ const messages = {
   },
   unread: tr('{path} cannot be fully read'),
   mayBeWrong: tr('This answer may be wrong, because {why}.'),
-  patches: tr(
-    'The Kustomize patches are not applied. To include them, run Regionwise on the output of `{tool}`.',
-  ),
 };
 
 export interface FileOptions {
@@ -52,6 +48,8 @@ export interface FileOptions {
   readonly ignored?: readonly IgnoredValue[];
   /** True if the question is about a running cluster, so that an error which the deployer refuses only warns. */
   readonly isDeployed?: boolean;
+  /** True if the answer has commands that name the cluster. */
+  readonly hasCommands?: boolean;
   /** The conditions of the other answers that are shown with this verdict. Their ignored values count too. */
   readonly further?: readonly ConditionName[];
 }
@@ -66,6 +64,7 @@ export function errorsFirst(
     unread = unreadFiles(cluster, workspace),
     ignored = ignoredValues(cluster, workspace),
     isDeployed = false,
+    hasCommands = false,
     further,
   }: FileOptions = {},
 ): AnswerOutcome {
@@ -85,19 +84,13 @@ export function errorsFirst(
     ignored.length === 0
       ? checked
       : rendered<AnswerOutcome>(withIgnored(checked, ignored, further), language);
-  const patched = withPatchCondition(outcome, cluster, workspace, language);
-  const remarks = fileRemarks(patched, bearingFiles(started, unread), renderingTool(cluster, workspace));
-  const remarked =
-    remarks.length === 0 ? patched : rendered<AnswerOutcome>(withRemarks(patched, remarks), language);
-  return namedAsBase(remarked, cluster, workspace, language);
+  const patched = withOverlayDoubts(outcome, cluster, workspace, language, hasCommands);
+  const remarks = fileRemarks(patched, bearingFiles(started, unread));
+  return remarks.length === 0 ? patched : rendered<AnswerOutcome>(withRemarks(patched, remarks), language);
 }
 
-/** Names the unread files and the unapplied patches that the headline does not name. */
-function fileRemarks(
-  outcome: AnswerOutcome,
-  unread: readonly UnreadFile[],
-  tool: string | undefined,
-): Unrendered<Remark>[] {
+/** Names the unread files that the headline does not name. */
+function fileRemarks(outcome: AnswerOutcome, unread: readonly UnreadFile[]): Unrendered<Remark>[] {
   const { decidedBy, status } = outcome;
   const problem = { part: 'also', rank: 'vital', status: 'unknown' } as const;
   const isInHeadline = decidedBy === 'files' && status === 'unknown';
@@ -123,16 +116,6 @@ function fileRemarks(
           text: message(messages.mayBeWrong, { why }),
         }) as const,
     ),
-    ...(tool !== undefined && decidedBy !== 'patches'
-      ? [
-          {
-            ...problem,
-            id: 'unapplied-patches',
-            topic: 'patches',
-            text: message(messages.patches, { tool }),
-          } as const,
-        ]
-      : []),
   ];
 }
 

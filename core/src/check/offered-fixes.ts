@@ -7,8 +7,9 @@ import { append, groupBy } from '../base/collections/maps';
 import { remembered } from '../base/collections/remembered';
 import type { Edit, Finding, Fix } from '../base/findings/finding';
 import type { Result } from '../base/result';
-import { checkEdits, type FileChange } from '../base/text/edit/checked-edits';
+import type { FileChange } from '../base/text/edit/checked-edits';
 import { identityOf } from '../base/text/edit/splice';
+import { checkedChanges } from '../workspace/kustomize/written-changes';
 import type { Analysis } from './analyse';
 
 /** A fix with the finding that it removes. */
@@ -19,9 +20,9 @@ export interface ChosenFix {
 
 /** Returns the file changes that the fixes make together, or the reason why they cannot be applied. */
 export function checkFixes(chosen: readonly ChosenFix[], analysis: Analysis): Result<FileChange[]> {
-  return checkEdits(
+  return checkedChanges(
     chosen.flatMap((chosenFix) => editsFor(chosenFix, analysis)),
-    analysis.files.map(({ parsed }) => parsed),
+    analysis.files,
   );
 }
 

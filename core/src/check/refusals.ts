@@ -13,7 +13,8 @@ import { isAccepted } from '../input/formats/operator/accepted';
 export const refusedCodes = /^(?:yaml|tiup|operator)\//;
 
 /** Returns whether an error keeps a cluster's files from being deployed. Objects that Kubernetes has accepted are deployed. */
-export function refusesCluster({ code, at }: Finding, cluster: Cluster): boolean {
+export function refusesCluster(finding: Finding, cluster: Cluster): boolean {
+  const { code, renderedAt: at = finding.at } = finding;
   if (!refusedCodes.test(code) || !filesWithNodesOf(cluster).includes(at.block.path)) return false;
   const objects = manifestsOf(cluster).filter((object) => isIn(object, at.block.path));
   return code.startsWith('yaml/') || objects.length === 0 || !objects.every(isAccepted);

@@ -6,20 +6,21 @@ import { remembered } from '../base/collections/remembered';
 import type { Finding } from '../base/findings/finding';
 import { withShortUnderline } from '../base/findings/underline';
 import { withoutSecrets } from '../base/findings/without-secrets';
-import type { LineIndex } from '../base/text/tree/lines';
+import { LineIndex } from '../base/text/tree/lines';
 import { absolute } from '../base/text/tree/place';
 import { isAboutMissingField } from '../input/formats/operator/judge';
-import { isAboutPatchDirective, isSameObject } from '../workspace/overlays';
+import { isAboutPatchDirective, isSameObject } from '../workspace/kustomize/patches';
 import { silencedBySettings } from '../workspace/settings';
 import { readSuppressions } from '../workspace/suppress';
 import type { AnalysedFile, Workspace } from '../workspace/workspace';
 import { withHabitsJoined } from './habits';
 import { followsFromIndentation } from './misaligned';
+import { inWrittenFiles } from './overlay-findings';
 import { refusesPaste } from './refusals';
 import { dependsOnTemplate } from './templates';
 
 export interface Reported {
-  /** The reported findings by path, sorted by position and then by code. Companion files have no entry. */
+  /** The reported findings by path, sorted by position and then by code. A companion file has an entry only for the findings of a requested overlay. */
   readonly byFile: ReadonlyMap<string, readonly Finding[]>;
   /** The number of findings that comments and settings silence. */
   readonly silenced: number;
@@ -34,26 +35,34 @@ export function applicableByFile(
   allFindings: readonly Finding[],
   lines: ReadonlyMap<string, LineIndex>,
   today: string | undefined,
+  isForBase = false,
 ): Reported {
-  const byPath = groupBy(allFindings, (finding) => finding.at.block.path);
+  const { findings: written, requested } = inWrittenFiles(allFindings, workspace, isForBase);
+  const byPath = groupBy(written, (finding) => finding.at.block.path);
   const byFile = new Map<string, readonly Finding[]>();
   let silenced = 0;
   for (const file of workspace.files) {
-    if (file.companion) continue;
-    const lineIndex = lines.get(file.path);
+    const own = byPath.get(file.path) ?? [];
+    const found = file.companion ? own.filter((finding) => requested.has(finding)) : own;
+    if (file.rendering || (file.companion && found.length === 0)) continue;
+    const lineIndex = lines.get(file.path) ?? new LineIndex(file.parsed.text);
     const dependsOnUnknownValue = dependsOnTemplate(file);
     const isFollowUp = followsFromIndentation(file.parsed);
     const isSuppliedByBase = suppliedByBasePredicate(file, workspace);
-    const applicable = distinctAndSorted(byPath.get(file.path) ?? []).filter(
+    const applicable = distinctAndSorted(found).filter(
       (finding) =>
         !dependsOnUnknownValue(finding) &&
-        !isSuppliedByBase(finding) &&
+        (finding.renderedAt !== undefined || !isSuppliedByBase(finding)) &&
         !isFollowUp(finding) &&
         !refusesPaste(finding, file.parsed),
     );
-    const isSilencedByComment =
-      lineIndex === undefined ? () => false : readSuppressions(file.parsed, lineIndex);
-    const isSilencedBySettings = silencedBySettings(file.governed, workspace.settings, today);
+    const isSilencedByComment = readSuppressions(file.parsed, lineIndex);
+    const isSilencedHere = silencedBySettings(file.governed, workspace.settings, today);
+    // The settings of an overlay's folder also silence what that overlay finds in its base.
+    const isSilencedBySettings = (finding: Finding) =>
+      isSilencedHere(finding) ||
+      (requested.has(finding) &&
+        silencedBySettings(governedOf(finding, workspace), workspace.settings, today)(finding));
     const findings = applicable
       .map((finding) => withShortUnderline(withoutSecrets(finding, file.parsed), file.parsed))
       .filter((finding) => !isSilencedByComment(finding) && !isSilencedBySettings(finding))
@@ -63,6 +72,10 @@ export function applicableByFile(
     byFile.set(file.path, findings);
   }
   return { byFile, silenced };
+}
+
+function governedOf({ manifest, renderedAt }: Finding, { files }: Workspace): AnalysedFile['governed'] {
+  return files.find(({ path }) => path === (manifest ?? renderedAt?.block.path))?.governed ?? [];
 }
 
 /**

@@ -13,7 +13,7 @@ import { LineIndex } from '../base/text/tree/lines';
 import type { Place } from '../base/text/tree/node';
 import { absolute } from '../base/text/tree/place';
 import type { Cluster } from '../input/cluster/cluster';
-import { filesOf } from '../input/cluster/described-in';
+import { isDescribedIn } from '../input/cluster/described-in';
 import type { Sourced } from '../input/cluster/source';
 import { exceededLimits } from '../input/formats/count-limits';
 import { scenarioTopologyCodes } from '../input/formats/scenario/codes';
@@ -163,7 +163,7 @@ function clusterIn({ clusters }: Workspace, path: string): Cluster | undefined {
   const completeClusters = clusters.filter(({ fragment }) => !fragment);
   return (
     completeClusters.find((cluster) => cluster.path === path) ??
-    completeClusters.find((cluster) => filesOf(cluster).includes(path))
+    completeClusters.find((cluster) => isDescribedIn(cluster, path))
   );
 }
 

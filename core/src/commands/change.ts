@@ -38,6 +38,7 @@ import { catalogue } from '../rules/catalogue';
 import { runRulesOn } from '../rules/run';
 import { unusedRaftdbPath } from '../rules/tikv/unused-raftdb-path';
 import { standIn } from '../rules/tiup/stand-in';
+import { writtenPlaces } from '../workspace/kustomize/rendered-files';
 import { withDriftedNodes } from '../workspace/proposal/drifted-nodes';
 import { droppedValueCode } from '../workspace/proposal/dropped-values';
 import { todayUnder } from '../workspace/proposal/inherit';
@@ -232,7 +233,8 @@ export function runbookRequest(
 function lineFinder({ files }: Workspace, changes: readonly FileChange[] = []) {
   const lineIndexCache = new Map<string, LineIndex>();
   const splices = new Map(changes.map(({ path, edits }) => [path, splicesOf(edits)]));
-  return (place: Place) => {
+  return (rendered: Place) => {
+    const [place] = writtenPlaces(rendered, files);
     const { path } = place.block;
     const file = files.find((candidate) => candidate.path === path);
     if (file === undefined) return undefined;

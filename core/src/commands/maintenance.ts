@@ -37,7 +37,11 @@ function* planning(
   // An error only warns if all of the file was read. A skipped part may have nodes on the same machines.
   const isDeployed = unreadParts(cluster, workspace).length === 0;
   const unread = unreadFiles(cluster, workspace, 'stops');
-  const answer = answerOn(workspace, cluster, request.language, () => planned, { isDeployed, unread });
+  const answer = answerOn(workspace, cluster, request.language, () => planned, {
+    isDeployed,
+    unread,
+    hasCommands: true,
+  });
   if (!planned.ok || !answer.ok || answer.result.together === null) return answer;
   // A script reads `together`, so it follows a mark that the files have changed.
   const together = {

@@ -1,5 +1,5 @@
 import { ordersOf } from '../answers/size/verdict/accepted-orders';
-import { checkEdits, type FileChange } from '../base/text/edit/checked-edits';
+import type { FileChange } from '../base/text/edit/checked-edits';
 import type { Analysis } from '../check/analyse';
 import { toFixResult } from '../check/check';
 import type { Cluster } from '../input/cluster/cluster';
@@ -7,6 +7,7 @@ import { describeCluster } from '../model/description/describe';
 import type { FixResult } from '../model/results/check-result';
 import type { Need } from '../model/results/size-result';
 import { moreNodesFix } from '../rules/plan/more-nodes';
+import { checkedChanges } from '../workspace/kustomize/written-changes';
 
 /** The edits of the *Add to topology* button in two forms: as a fix in the user's language, and as changes to files. */
 export interface OrderFix {
@@ -25,13 +26,8 @@ export function orderFix(
 ): OrderFix | undefined {
   const described = describeCluster(cluster, analysis.plans.get(cluster));
   const fix = moreNodesFix(described, needs ?? ordersOf(described), analysis.clusters);
-  const checkedChanges =
-    fix &&
-    checkEdits(
-      fix.edits,
-      analysis.files.map(({ parsed }) => parsed),
-    );
-  if (fix === undefined || !checkedChanges?.ok) return undefined;
-  const edits = checkedChanges.result.flatMap((change) => change.edits);
-  return { fix: toFixResult({ ...fix, edits }, analysis), changes: checkedChanges.result };
+  const checked = fix && checkedChanges(fix.edits, analysis.files);
+  if (fix === undefined || !checked?.ok) return undefined;
+  const edits = checked.result.flatMap((change) => change.edits);
+  return { fix: toFixResult({ ...fix, edits }, analysis), changes: checked.result };
 }

@@ -16,8 +16,8 @@ import { type Language, type Message, message, tr } from '../base/messages/messa
 import { rendered } from '../base/messages/rendered';
 import { printDuration } from '../base/units/print';
 import { clusterErrors } from '../check/analyse';
-import { namedAsBase } from '../check/base-only';
 import { errorsFirst } from '../check/errors-first';
+import { namedAsBase } from '../check/overlay-verdict';
 import { refusesCluster } from '../check/refusals';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf } from '../input/cluster/described-in';
@@ -33,6 +33,7 @@ import {
 import type { ObjectiveVerdict, OverallVerdict } from '../model/results/report';
 import { isWorse, trouble, verdictOf } from '../model/results/verdict';
 import { missedOnSameLine } from '../rules/judged-objectives';
+import { unappliedKey } from '../workspace/kustomize/doubts';
 import { isPlanName } from '../workspace/neighbours';
 import { type UnreadFile, unreadHeadlines } from '../workspace/record/entry';
 import { unreadFiles } from '../workspace/record/record';
@@ -95,9 +96,11 @@ export function overallVerdict(
     worst.status === 'unknown' &&
     verdict.decidedBy === 'disks' &&
     worst.decidedBy === 'repair';
+  // A key of an overlay that is not applied leaves every failure open.
+  const isOpen = unappliedKey(cluster, workspace) !== undefined;
   const { status, headline, short, decidedBy, guess, topic } = otherVerdicts.reduce(
     (worst, verdict) =>
-      isWorse(verdict.status, worst.status) || namesNeededDisk(verdict, worst)
+      !isOpen && (isWorse(verdict.status, worst.status) || namesNeededDisk(verdict, worst))
         ? namedAsBase(verdict, cluster, workspace, language)
         : worst,
     { ...survival, topic: survival.decidedBy === 'files' ? 'findings' : 'failures' },

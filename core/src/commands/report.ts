@@ -16,6 +16,7 @@ import { chipsOf } from '../generate/plan/chips';
 import type { Cluster } from '../input/cluster/cluster';
 import { clusterId } from '../input/cluster/cluster-id';
 import { filesOf } from '../input/cluster/described-in';
+import { writtenPath } from '../input/cluster/rendered-path';
 import { describeCluster } from '../model/description/describe';
 import { seenNodes } from '../model/disks/seen-nodes';
 import type { CheckedFile } from '../model/results/check-result';
@@ -25,8 +26,9 @@ import type { OutageMistake } from '../model/results/simulation/lasting';
 import { pictureOf } from '../present/picture/picture';
 import { topologyOf } from '../present/picture/topology';
 import { settingPlaces } from '../present/setting-places';
-import { filesAbout } from '../workspace/files-about';
+import { filesAbout, overlaySources } from '../workspace/files-about';
 import { withoutLaterStates, withScenarioInstances } from '../workspace/joining';
+import { withoutBases } from '../workspace/kustomize/lineage';
 import { proposalOf } from '../workspace/proposal/proposal';
 import { agedTo } from '../workspace/workspace';
 import { orderFix } from './order-fix';
@@ -98,17 +100,16 @@ export function* reporting(
   const { language } = analysis;
   // `companion` flags a file that the user did not request, and that is read only for the sake of another.
   const requestedFiles = analysis.files.filter(({ companion }) => !companion);
-  const requestedClusters = analysis.clusters.filter(({ path }) =>
-    requestedFiles.some((file) => file.path === path),
-  );
+  const judged = analysis.clusters.filter(({ path }) => !analysis.layering?.parts.has(path));
+  const requestedClusters = judged.filter(({ path }) => requestedFiles.some((file) => file.path === path));
   // The clusters to report, each with the requested file under which it is shown (`path`) and all files about it
   // (`paths`). A later state of another cluster is left out, unless `about` names it.
-  const initialStates = new Set(withoutLaterStates(requestedClusters, analysis));
-  const reportedClusters = analysis.clusters.flatMap((cluster) => {
+  const initialStates = new Set(withoutLaterStates(withoutBases(requestedClusters), analysis));
+  const reportedClusters = judged.flatMap((cluster) => {
     if (overview !== undefined) {
       const { path } = cluster;
       const hasRow = overview.clusters.some((row) =>
-        isReportOf(row, { id: clusterId(cluster), input: [path] }),
+        isReportOf(row, { id: clusterId(cluster), input: [writtenPath(path)] }),
       );
       return hasRow ? [{ cluster, path, paths: filesAbout(cluster, analysis) }] : [];
     }
@@ -120,13 +121,12 @@ export function* reporting(
     // A cluster without a requested file was read only because another file builds on it, so it is left out.
     return path === undefined ? [] : [{ cluster, path, paths: filesAbout(cluster, analysis) }];
   });
-  const { files } = toCheckResult(
-    withFindingsOf(new Set(reportedClusters.flatMap(({ paths }) => paths)), analysis),
-  );
+  const shownPaths = reportedClusters.flatMap(({ path, paths }) => [writtenPath(path), ...paths]);
+  const { files } = toCheckResult(withFindingsOf(new Set(shownPaths), analysis));
   const clusters: ClusterReport[] = [];
   const scenarios = requestedFiles.flatMap(({ read }) => read.scenario ?? []);
   for (const { cluster, path, paths } of reportedClusters) {
-    const file = files.find((checked) => checked.path === path);
+    const file = files.find((checked) => checked.path === writtenPath(path));
     if (file === undefined) continue;
     // For each scenario that adds nodes, the picture that includes these nodes.
     const scaledOutPictures = scenarios.flatMap((scenario) => {
@@ -140,8 +140,9 @@ export function* reporting(
         ] as const,
       ];
     });
+    const ownPaths = [...paths, ...overlaySources(cluster, analysis)];
     const otherFiles = files.filter(
-      (other) => other !== file && paths.includes(other.path) && other.findings.length > 0,
+      (other) => other !== file && ownPaths.includes(other.path) && other.findings.length > 0,
     );
     const count = reportedClusters.length;
     const steps = clusterReport(cluster, file, analysis);
@@ -181,7 +182,9 @@ function* clusterReport(
   const answers = yield* answering(cluster, analysis, 'page');
   const { survive, size: sized } = answers;
   const described = survive && describeCluster(cluster, plans.get(cluster));
-  const sharesFile = analysis.clusters.some((other) => other !== cluster && other.path === cluster.path);
+  const sharesFile = analysis.clusters.some(
+    (other) => other !== cluster && writtenPath(other.path) === writtenPath(cluster.path),
+  );
   // Do not offer to add nodes while an error stops the deployment, or while something cannot be read.
   const isBlocked =
     sized?.unread || (sized?.outcome.decidedBy === 'files' && sized.outcome.status !== 'warning');
@@ -189,7 +192,7 @@ function* clusterReport(
     sized && !isBlocked && (sized.recommended ?? 'nodes') === 'nodes'
       ? orderFix(cluster, analysis, sized.needs)?.fix
       : undefined;
-  const topology = topologyOf(cluster, lines, described);
+  const topology = topologyOf(cluster, lines, described, analysis.files);
   const noSpareWarning = described && noSpareStore(described);
   const plan = described && provenOf(described).source.plan;
   const [worstLoss] = (survive?.alone ?? []).toSorted((a, b) => b.unavailable - a.unavailable);
@@ -200,15 +203,15 @@ function* clusterReport(
   return {
     id: clusterId(cluster),
     // The arguments that select this cluster on the command line.
-    input: [cluster.path, ...(sharesFile ? ['--cluster', clusterId(cluster)] : [])],
+    input: [writtenPath(cluster.path), ...(sharesFile ? ['--cluster', clusterId(cluster)] : [])],
     name: cluster.name,
-    path: filesOf(cluster).includes(file.path) ? file.path : cluster.path,
+    path: writtenPath(filesOf(cluster).includes(file.path) ? file.path : cluster.path),
     kind: cluster.kind,
     version: cluster.version.value,
     ...(cluster.version.origin === 'default' && { isVersionAssumed: true }),
     topology,
     picture: pictureOf(topology, described, language),
-    settings: settingPlaces(cluster, lines),
+    settings: settingPlaces(cluster, analysis),
     ...(described && { seen: seenNodes(cluster, described) }),
     ...answers,
     ...(described && { chips: chipsOf({ cluster, plan: plans.get(cluster) }, language) }),

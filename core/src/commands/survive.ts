@@ -17,12 +17,12 @@ import type { SurviveResult } from '../model/results/results';
 import type { Safety } from '../model/results/safety';
 import { isWorse, withCheck } from '../model/results/verdict';
 import type { InputFile } from '../workspace/files';
+import { differingOverlays, leftOutOf, unappliedKey } from '../workspace/kustomize/doubts';
 import { open } from '../workspace/open';
 import type { OpenedCluster } from '../workspace/proposal/proposal';
 import type { UnreadFile } from '../workspace/record/entry';
 import { ignoredValues } from '../workspace/record/plan-values';
 import { recordOf, unreadFiles } from '../workspace/record/record';
-import { unappliedPatches } from '../workspace/unapplied-patches';
 import { type AnswerOptions, answerOn } from './answer';
 import { withProvenFailure } from './by-estimate';
 
@@ -32,7 +32,8 @@ const messages = {
   ignored: tr('{key} on line {line} of the plan file is ignored'),
   faultyFiles: tr('its files have a fault'),
   higherQps: tr('the measured QPS is above workload.qps, and would overload the other nodes'),
-  patches: tr('its Kustomize patches are not applied'),
+  patches: tr('a part of its overlay is not applied'),
+  base: tr('its overlays change it'),
 };
 
 type Options = SurvivalOptions & SafetyRequest & AnswerOptions;
@@ -163,6 +164,7 @@ function doubtAbout(
   options: Options,
 ): Message | undefined {
   if (unread !== undefined) return unread.doubt.clause ?? message(messages.unread, { path: unread.path });
+  if (unappliedKey(cluster, workspace) !== undefined) return message(messages.patches);
   if (answer !== 'safe') return undefined;
   const broken = recordOf(cluster, workspace).find(({ use }) => use === 'not-understood');
   if (broken !== undefined) return message(messages.unread, { path: broken.path });
@@ -174,7 +176,8 @@ function doubtAbout(
     return matters && !isSafeFromEverySite(cluster, plan, options);
   });
   if (ignored !== undefined) return message(messages.ignored, { key: ignored.key, line: ignored.line });
-  return unappliedPatches(cluster, workspace).length > 0 ? message(messages.patches) : undefined;
+  if (leftOutOf(cluster, workspace).length > 0) return message(messages.patches);
+  return differingOverlays(cluster, workspace).length > 0 ? message(messages.base) : undefined;
 }
 
 /** Returns true if the answer is “safe” wherever the application runs. */

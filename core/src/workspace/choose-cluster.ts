@@ -8,13 +8,15 @@ import { asDeployed } from '../input/cluster/as-running';
 import type { Cluster } from '../input/cluster/cluster';
 import { clusterId } from '../input/cluster/cluster-id';
 import { baseOf } from '../input/cluster/described-in';
+import { writtenPath } from '../input/cluster/rendered-path';
 import { adviceForUnreadableFile } from '../input/import/instead';
 import { withoutLaterStates } from './joining';
-import { isKustomizeInput } from './overlays';
+import { failedOverlays } from './kustomize/doubts';
+import { nameWithFolder, withoutBases } from './kustomize/lineage';
+import { isKustomizeInput } from './kustomize/patches';
 import { hasNode } from './proposal/drifted-nodes';
 import { isFoundTemplate } from './tree/scopes';
 import { unanswerable } from './unanswerable';
-import { renderAdvice } from './unapplied-patches';
 import { unreadTopologyProblem } from './unread';
 import type { Workspace } from './workspace';
 
@@ -28,7 +30,7 @@ const messages = {
   ),
   part: tr('{path} does not describe a whole cluster.<cli> `regionwise check` shows why.</cli>'),
   patch: tr(
-    '{path} is a Kustomize patch. Pipe in the merged manifest, as in `kubectl kustomize .<cli> | regionwise survive -`.</cli>',
+    '{path} is a Kustomize patch, but no overlay was found that applies it to a cluster. Name the overlay’s folder.',
   ),
   scaleOut: tr(
     '{path} is named as a scale-out file. Put its topology beside it, or rename it if it is the whole cluster.',
@@ -58,6 +60,9 @@ export function chooseCluster(
 ): Result<Cluster> {
   const clusters = wholeClusters(workspace);
   const [firstFragment] = requestedClusters(workspace);
+  // The base of a broken overlay must not answer in its place.
+  const [failed] = failedOverlays(workspace);
+  if (failed && (name === undefined || clusters.length === 0)) return { ok: false, problem: failed.problem };
   if (clusters.length === 0 && firstFragment !== undefined)
     return { ok: false, problem: fragmentProblem(firstFragment, workspace) };
   if (clusters.length === 0) {
@@ -77,19 +82,18 @@ export function chooseCluster(
         read.server ? message(messages.serverConfig, { path }) : [],
       )[0] ??
       syntaxRefusal(requestedFiles) ??
-      emptyRefusal(requestedFiles) ??
-      renderAdvice(workspace.files);
+      emptyRefusal(requestedFiles);
     return problem === undefined ? refused(messages.none) : { ok: false, problem };
   }
   const matching = oneStateOfEach(
     withoutLaterStates(
-      clusters.filter((cluster) => name === undefined || isCalled(cluster, name)),
+      withoutBases(clusters.filter((cluster) => name === undefined || isCalled(cluster, name))),
       workspace,
     ),
     state,
   );
   const [first, second] = matching;
-  if (first === undefined) return { ok: false, problem: unknownCluster(name ?? '', clusters) };
+  if (first === undefined) return { ok: false, problem: unknownCluster(name ?? '', withoutBases(clusters)) };
   if (second !== undefined) return refused(messages.several, { names: nameList(matching) });
   const problem = unanswerable(first, workspace);
   if (problem !== undefined) return { ok: false, problem };
@@ -98,12 +102,20 @@ export function chooseCluster(
 
 /** Returns true if `--cluster` selects a cluster with this value. */
 export function isCalled(cluster: Cluster, name: string): boolean {
-  return cluster.name === name || cluster.path === name || clusterId(cluster) === name;
+  const { path, overlay } = cluster;
+  return [
+    cluster.name,
+    path,
+    clusterId(cluster),
+    nameWithFolder(cluster),
+    overlay?.folder,
+    overlay?.path,
+  ].includes(name);
 }
 
 /** Says why a part of a cluster gets no answer. */
 export function fragmentProblem(fragment: Cluster, workspace: Workspace): Message {
-  const args = { path: fragment.path, missing: fragment.missing.join(', ') };
+  const args = { path: writtenPath(fragment.path), missing: fragment.missing.join(', ') };
   const files = workspace.files.filter(({ path }) => path === fragment.path);
   const isOnlyNamed = fragment.kind === 'tiup-scale-out' && args.missing === '';
   const ofPart = args.missing === '' ? messages.part : messages.fragment;
@@ -138,7 +150,8 @@ export function oneStateOfEach(
  * Returns the clusters of the requested files. If those have none, as with a plan alone, returns the clusters of the
  * files that were read with them, or of the templates in their folders.
  */
-export function requestedClusters({ files, clusters }: Workspace): readonly Cluster[] {
+export function requestedClusters({ files, clusters: all, layering }: Workspace): readonly Cluster[] {
+  const clusters = all.filter(({ path }) => !layering?.parts.has(path));
   const unrequestedPaths = new Set(
     files.filter((file) => file.companion || isFoundTemplate(file)).map(({ path }) => path),
   );
@@ -146,7 +159,7 @@ export function requestedClusters({ files, clusters }: Workspace): readonly Clus
   return requested.length > 0 ? requested : clusters;
 }
 
-type Named = Pick<Cluster, 'name' | 'path'>;
+type Named = Pick<Cluster, 'name' | 'path' | 'overlay'>;
 
 /** Says that no cluster has this name, and lists the names that exist. */
 export function unknownCluster(name: string, clusters: readonly Named[]): Message {
@@ -155,9 +168,11 @@ export function unknownCluster(name: string, clusters: readonly Named[]): Messag
 
 /** Lists the clusters' names, with the path if a name is ambiguous. */
 function nameList(clusters: readonly Named[]): string {
-  const names = clusters.map(({ name, path }) => {
+  const names = clusters.map((cluster) => {
+    const { name, path, overlay } = cluster;
     const isAmbiguous = clusters.filter((other) => other.name === name).length > 1;
-    return isAmbiguous ? `${name} (${path})` : name;
+    if (!isAmbiguous) return name;
+    return overlay ? nameWithFolder(cluster) : `${name} (${path})`;
   });
   const uniqueNames = [...new Set(names)];
   const omittedCount = uniqueNames.length - maxListedNames;

@@ -1,10 +1,12 @@
 import type { Cluster } from '../input/cluster/cluster';
 import { baseOf, filesWithNodesOf } from '../input/cluster/described-in';
+import { overlayKeyOf } from '../input/cluster/rendered-path';
 import { hasPrometheusOf } from '../input/formats/operator/monitors';
 import { setsConfiguredBy } from '../input/formats/operator/tidb-cluster';
 import { storageClassesIn } from '../input/formats/operator/volume-kind';
 import { earlierListsOf } from './growth/saved-history';
 import { kubectlFilesOf } from './kubectl/choose';
+import { renderingAt } from './kustomize/rendered-files';
 import { folderOf, resolvePath, sameFolder } from './paths';
 import { clustersFor } from './placement';
 import { scopesOf } from './tree/scopes';
@@ -30,6 +32,11 @@ export function filesAbout(cluster: Cluster, { files, clusters, plans }: Workspa
   return files.filter(belongs).map(({ path }) => path);
 }
 
+/** Returns the user's files from which an overlay's cluster is rendered. */
+export function overlaySources({ path }: Cluster, { files }: Pick<Workspace, 'files'>): readonly string[] {
+  return renderingAt(path, files)?.overlay.sources ?? [];
+}
+
 /** Returns the manifests without a cluster that add to its description: its TidbMonitor, StorageClasses and ConfigMaps. */
 export function supportingFiles(cluster: Cluster, { files }: Workspace): AnalysedFile[] {
   if (cluster.kubernetes === undefined) return [];
@@ -38,6 +45,7 @@ export function supportingFiles(cluster: Cluster, { files }: Workspace): Analyse
     ({ path, parsed, read }) =>
       read.clusters.length === 0 &&
       scopeOf(path) === scopeOf(cluster.path) &&
+      overlayKeyOf(path) === overlayKeyOf(cluster.path) &&
       (hasPrometheusOf(cluster, parsed) ||
         (sameFolder(path, cluster.path) &&
           (storageClassesIn(parsed).length > 0 || setsConfiguredBy(cluster, parsed).length > 0))),

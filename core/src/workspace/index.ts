@@ -5,6 +5,11 @@ export { isFoundList } from '../input/import/kubectl/found';
 export type { Governed, InputFile } from './files';
 export { filesAbout } from './files-about';
 export { withScenarioInstances } from './joining';
+export { isKustomization } from './kustomize/build/kustomization';
+export { overlaysOf } from './kustomize/lineage';
+export { isKustomizeInput, isLayerFile } from './kustomize/patches';
+export { kindOf, writtenPlaces } from './kustomize/rendered-files';
+export { checkedChanges } from './kustomize/written-changes';
 export { type NameUse, namesAround, nameWithin, sameName } from './names';
 export {
   earlierListsAmong,
@@ -21,7 +26,6 @@ export {
   mayConcernCluster,
 } from './neighbours';
 export { isAnswerable, openIn, runningOf } from './open';
-export { isKustomizeInput } from './overlays';
 export { isSameName, nameOf, relativePath, resolvePath, sameFolder, withSlashes } from './paths';
 export { planPath } from './plans';
 export type { OpenedCluster } from './proposal/proposal';

@@ -12,11 +12,11 @@ import { isCalledScaleOut } from '../input/formats/tiup/detect';
 import { joinScaleOut } from '../input/formats/tiup/scale-out';
 import { baseDirective, baseNotFound, type ReadFile } from './files';
 import { joinKubernetes } from './join-kubernetes';
-import { isSameObject, markPatchesAsFragments } from './overlays';
+import { isSameObject, markPatchesAsFragments } from './kustomize/patches';
 import { resolvePath, sameFolder } from './paths';
 import { droppedValues } from './proposal/dropped-values';
 import { isPart } from './proposal/whole-or-part';
-import { isFoundTemplate, scopesOf } from './tree/scopes';
+import { isFoundTemplate } from './tree/scopes';
 
 export interface Joined {
   readonly clusters: readonly Cluster[];
@@ -31,7 +31,11 @@ const noBase = tr(
  * Joins scale-out files with their bases, and the parts of a TidbCluster. A part that finds no base extends the topology
  * at `defaultBase`, or else stays a fragment. Each cluster that changes another one gets the field `base`.
  */
-export function joinClusters(files: readonly ReadFile[], defaultBase?: string): Joined {
+export function joinClusters(
+  files: readonly ReadFile[],
+  scopeOf: (path: string) => string,
+  defaultBase?: string,
+): Joined {
   const findings: Finding[] = [];
   const otherFiles = files.flatMap(({ parsed, read }) => (read.kind === 'none' ? parsed : []));
   const withTiupBases = files.flatMap((file) =>
@@ -61,10 +65,7 @@ export function joinClusters(files: readonly ReadFile[], defaultBase?: string): 
     }),
   );
   // `markPatchesAsFragments` turns each manifest that only patches another into a fragment.
-  const clusters = markPatchesAsFragments(
-    joinKubernetes(withTiupBases, basesOf(files), scopesOf(files)),
-    files,
-  );
+  const clusters = markPatchesAsFragments(joinKubernetes(withTiupBases, basesOf(files), scopeOf), files);
   return { clusters: clusters.map((cluster) => withKubernetesBase(cluster, clusters, files)), findings };
 }
 

@@ -10,6 +10,7 @@ import { remembered } from '../base/collections/remembered';
 import { isToml } from '../base/text/toml/toml-file';
 import type { Directive } from '../base/text/tree/node';
 import type { Cluster } from '../input/cluster/cluster';
+import { deliveriesIn } from '../input/formats/gitops';
 import { hasPrometheusOf } from '../input/formats/operator/monitors';
 import { setsConfiguredBy } from '../input/formats/operator/tidb-cluster';
 import { storageClassesIn } from '../input/formats/operator/volume-kind';
@@ -21,7 +22,7 @@ import { isKubectlName, kubectlFileNames } from '../input/import/kubectl/file-na
 import { isFoundList } from '../input/import/kubectl/found';
 import type { ReadFile } from './files';
 import { baseDirective } from './files';
-import { isLayerFile } from './overlays';
+import { isLayerFile } from './kustomize/patches';
 import { folderOf, nameOf, resolvePath, sameFolder, withSlashes } from './paths';
 import { planPath } from './plans';
 import { areVersions, isPart } from './proposal/whole-or-part';
@@ -127,8 +128,6 @@ export function neighboursOf(
   return [
     ...implied([planPath(fileName), `${stem}.scenario.yaml`]),
     ...bases,
-    // A file in a folder such as `patches` is listed by the kustomization above it.
-    ...implied(/patch[^/]*\/[^/]+$/i.test(path) ? ['../kustomization.yaml', '../kustomization.yml'] : []),
     // A common layout of Flux has the manifests in `app`, and their Kustomization beside that folder.
     ...implied(/(?:^|\/)app\/[^/]+$/.test(path) ? ['../ks.yaml'] : []),
     ...implied(dumpFolders.flatMap((folder) => stateNames.map((name) => folder + name))),
@@ -190,7 +189,7 @@ export function mayConcernCluster(path: string, text: string): boolean {
 /**
  * Returns the other files of the folder that concern the cluster of `mainFile`, judging by their content:
  * - the cluster's other manifests, its TidbMonitor and ConfigMaps, and the base of a scale-out file;
- * - the plans of those files, StorageClasses, `kustomization.yaml`, and the patches of Flux and Argo CD;
+ * - the plans of those files, StorageClasses, and the objects of Flux and Argo CD;
  * - the cluster's rules and policies;
  * - the scale-out files for machines that those plans list, or all of them if `mainFile` has rules or policies.
  */
@@ -206,7 +205,7 @@ export function relatedByContent<F extends ReadFile>(mainFile: ReadFile, others:
     (file) =>
       [clusterFiles, placementFiles, scaleOutFiles].some((files) => files.includes(file)) ||
       planPaths.has(file.parsed.path.toLowerCase()) ||
-      ((isLayerFile(file.parsed.path, file.parsed.text) || storageClassesIn(file.parsed).length > 0) &&
+      ((deliveriesIn(file.parsed).length > 0 || storageClassesIn(file.parsed).length > 0) &&
         mainFile.read.clusters.some(({ kubernetes }) => kubernetes)),
   );
 }

@@ -14,6 +14,7 @@ import { isTemplateName } from '../input/formats/sniff';
 import { pdSetting } from '../model/description/settings/pd-config';
 import type { ReadFile } from './files';
 import { baseDirective, baseNotFound } from './files';
+import { basesUnder, isRenderedFrom } from './kustomize/lineage';
 import { commonFolder, folderOf, resolvePath, sameFolder } from './paths';
 import { areVersions } from './proposal/whole-or-part';
 import { disputeFinding, variableDisputes } from './record/variable-disputes';
@@ -113,6 +114,22 @@ export function byFileName(one: { readonly path: string }, other: { readonly pat
  */
 export function clustersFor(
   file: ReadFile,
+  workspace: { readonly clusters: readonly Cluster[]; readonly files: readonly ReadFile[] },
+): Cluster[] {
+  const { clusters } = workspace;
+  const owners = nearestOwners(file, workspace);
+  // An overlay has the rules and policies of its base, but not the base's saved state.
+  if (file.state) return owners;
+  return [
+    ...owners,
+    ...clusters.filter(
+      (one) => one.overlay && !one.fragment && owners.some((owner) => isRenderedFrom(one, owner, clusters)),
+    ),
+  ];
+}
+
+function nearestOwners(
+  file: ReadFile,
   { clusters, files }: { readonly clusters: readonly Cluster[]; readonly files: readonly ReadFile[] },
 ): Cluster[] {
   const { parsed, read, companion, inFolder, reachesTree, isAmbiguous } = file;
@@ -121,7 +138,10 @@ export function clustersFor(
   const base = baseDirective(parsed)?.value;
   const wholeClusters = clusters.filter(({ fragment }) => !fragment);
   const basePath = base === undefined ? undefined : resolvePath(path, base);
-  if (basePath !== undefined) return ofOneCluster(wholeClusters.filter((one) => one.path === basePath));
+  if (basePath !== undefined)
+    return ofOneCluster(
+      wholeClusters.filter((one) => one.path === basePath || one.overlay?.ownFiles.includes(basePath)),
+    );
   const deployed = wholeClusters.filter((cluster) => cluster.base === undefined);
   const scopeOf = scopesOf(files);
   const inScope = deployed.filter((cluster) => scopeOf(cluster.path) === scopeOf(path));
@@ -143,7 +163,8 @@ export function clustersFor(
       const isBelow = (other: Cluster) =>
         other.path.startsWith(folder) && !sameFolder(other.path, cluster.path);
       return (
-        path.startsWith(folder) && !clusters.some((one) => one.kubernetes && one.fragment && isBelow(one))
+        path.startsWith(folder) &&
+        !clusters.some((one) => one.kubernetes && one.fragment && !one.isPatch && isBelow(one))
       );
     };
     return inTree.filter((cluster) => reachesTree || ownsTree(cluster));
@@ -176,6 +197,7 @@ export function possibleOwners(
   return deployed.filter((_, at) => depths[at] === deepest);
 }
 
-function ofOneCluster([first, ...others]: readonly Cluster[]): Cluster[] {
+function ofOneCluster(all: readonly Cluster[]): Cluster[] {
+  const [first, ...others] = all.filter((one) => !one.overlay || basesUnder(one, all).length === 0);
   return first !== undefined && others.every((other) => areVersions(first, other)) ? [first, ...others] : [];
 }

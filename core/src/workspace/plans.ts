@@ -33,6 +33,7 @@ import type { Scenario } from '../input/formats/scenario/scenario';
 import { unknownRebuiltLevel } from '../input/formats/schema/intended-word';
 import { withNodeTypes } from './machine-types/node-types';
 import { withVolumeLimits } from './machine-types/volume-limits';
+import { sameFolder } from './paths';
 import { proposedPlan } from './proposal/proposed-plan';
 import { scenarioTargets } from './scenario-targets';
 
@@ -66,6 +67,12 @@ const messages = {
 
 export { planPath };
 
+/** Returns the path of an overlay's plan file if that is its base's. */
+export function borrowedPlanPath({ cluster, plan }: PlannedCluster): string | undefined {
+  const isBorrowed = cluster.overlay && plan && !plan.hasNoFile && !sameFolder(plan.path, cluster.path);
+  return isBorrowed ? plan.path : undefined;
+}
+
 /**
  * Applies each plan to its cluster. Reports a host in the plan if it runs no instance, even after the scale-out files
  * and scenarios.
@@ -78,7 +85,10 @@ export function applyPlans(
   const planByCluster = new Map<Cluster, Plan>();
   const planByPath = new Map(plans.map(({ path, plan }) => [path.toLowerCase(), plan]));
   const planOf = (cluster: Cluster, seen: readonly Cluster[] = []): Plan | undefined => {
-    const [own] = filesOf(cluster).flatMap((path) => planByPath.get(planPath(path).toLowerCase()) ?? []);
+    // An overlay without a plan file has that of its base.
+    const [own] = [...filesOf(cluster), ...(cluster.overlay?.bases ?? [])].flatMap(
+      (path) => planByPath.get(planPath(path).toLowerCase()) ?? [],
+    );
     const base = seen.includes(cluster) ? undefined : baseOf(cluster, clusters);
     return base === undefined ? own : proposedPlan(planOf(base, [...seen, cluster]), own, cluster);
   };

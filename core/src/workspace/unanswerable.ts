@@ -1,6 +1,8 @@
 import { type Message, message, tr } from '../base/messages/message';
 import { type Cluster, isTiKV } from '../input/cluster/cluster';
 import { whyTooLarge } from '../input/formats/count-limits';
+import { overlayProblem } from './kustomize/doubts';
+import { renderingAt } from './kustomize/rendered-files';
 import { blockingUnreadFile } from './record/record';
 import { templateRefusal } from './unfilled';
 import type { Workspace } from './workspace';
@@ -10,10 +12,12 @@ const noStores = tr(
 );
 
 /**
- * Returns why a cluster cannot be modelled, or undefined if it can. The reasons are: its plan or a dump cannot be
+ * Returns why a cluster cannot be modelled, or undefined if it can. The reasons are: Kustomize would fail, its plan or a dump cannot be
  * read, it was imported from output without stores, it is still a template, or one of its counts is above a limit.
  */
 export function unanswerable(cluster: Cluster, workspace: Workspace): Message | undefined {
+  const unbuilt = overlayProblem(renderingAt(cluster.path, workspace.files)?.overlay, workspace);
+  if (unbuilt !== undefined) return unbuilt;
   const unreadFile = blockingUnreadFile(cluster, workspace);
   if (unreadFile !== undefined) return unreadFile.reason;
   // The cluster was imported from output that showed neither the stores' labels nor any TiKV.

@@ -4,7 +4,8 @@ import { type Message, message, tr } from '../base/messages/message';
 import type { YamlNode } from '../base/text/tree/node';
 import { hasTemplateControlFlow } from '../base/text/yaml/templates';
 import type { Cluster } from '../input/cluster/cluster';
-import { commandOf, substitutingLayer } from './kustomize/layers';
+import { substitutingLayer } from './kustomize/doubts';
+import { commandOf } from './kustomize/layers';
 import type { AnalysedFile, Workspace } from './workspace';
 
 /** The keys whose values affect neither what the cluster survives nor what it needs. */
@@ -43,8 +44,8 @@ export function templateIn({ parsed, read }: AnalysedFile): Message['args'] | un
 }
 
 /** Returns an error message if a placeholder hides the cluster's shape, locations or settings, or else undefined. */
-export function templateRefusal(cluster: Cluster, { files }: Workspace): Message | undefined {
-  const file = files.find(({ path }) => path === cluster.path);
+export function templateRefusal(cluster: Cluster, workspace: Workspace): Message | undefined {
+  const file = workspace.files.find(({ path }) => path === cluster.path);
   const placeholderArgs = file === undefined ? undefined : templateIn(file);
   if (file === undefined || placeholderArgs === undefined) return undefined;
   const roots = [cluster.root, ...(cluster.parts ?? []).map(({ root }) => root)];
@@ -52,23 +53,30 @@ export function templateRefusal(cluster: Cluster, { files }: Workspace): Message
   const hidesCluster =
     hasTemplateControlFlow(file.parsed.text) || roots.some((root) => hasRelevantPlaceholder(root));
   if (!hidesCluster) return undefined;
-  const command = fillingCommand(`${placeholderArgs.found}`, cluster, files);
-  return message(templateProblem, { ...placeholderArgs, path: file.path, command });
+  const command = fillingCommand(`${placeholderArgs.found}`, cluster, workspace);
+  return message(templateProblem, {
+    ...placeholderArgs,
+    path: cluster.overlay?.bases.at(-1) ?? file.path,
+    command,
+  });
 }
 
 /** Returns a command that fills in placeholders of this form, and prints the result. */
-function fillingCommand(placeholder: string, cluster: Cluster, files: readonly AnalysedFile[]): string {
-  const { path, kubernetes } = cluster;
+function fillingCommand(placeholder: string, cluster: Cluster, workspace: Workspace): string {
+  const { files } = workspace;
+  const { kubernetes, overlay } = cluster;
+  const path = overlay?.bases.at(-1) ?? cluster.path;
   const name = /__[A-Z][A-Z0-9_-]*__/.exec(placeholder)?.[0];
   if (name !== undefined) return `sed 's/${name}/VALUE/g' ${path}`;
   if (placeholder.includes('<%')) return `erb ${path}`;
   if (/\.tftpl$/i.test(path) || /%\{|\$\{\w+[.[(]/.test(placeholder)) return 'terraform output -raw NAME';
   if (placeholder.includes('${')) {
-    const layer = substitutingLayer(cluster, files);
+    const layer = substitutingLayer(cluster, workspace);
     if (layer !== undefined) return commandOf(layer);
     // GNU's envsubst leaves a variable with a default, such as `${REPLICAS:=6}`, as it is.
     const hasDefault = /\$\{\w+[^\w}]/.test(files.find((file) => file.path === path)?.parsed.text ?? '');
-    return `${hasDefault ? 'flux ' : ''}envsubst < ${path}`;
+    const command = `${hasDefault ? 'flux ' : ''}envsubst`;
+    return overlay ? `kubectl kustomize ${overlay.folder} | ${command}` : `${command} < ${path}`;
   }
   const isJinja =
     /\.j2$/i.test(path) || placeholder.includes('{%') || (!kubernetes && !/\{\{-?\s*[.$]/.test(placeholder));

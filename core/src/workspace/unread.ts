@@ -9,10 +9,11 @@ import { absolute } from '../base/text/tree/place';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf, filesWithNodesOf, holdsClusters, isIn } from '../input/cluster/described-in';
 import { planCodes } from '../input/formats/plan/reader';
+import { overlayNotes } from './kustomize/doubts';
+import { writtenLine } from './kustomize/rendered-files';
 import { planPath } from './plans';
 import { recordOf } from './record/record';
 import { readSuppressions } from './suppress';
-import { baseNotes } from './unapplied-patches';
 import type { AnalysedFile, Workspace } from './workspace';
 
 const messages = {
@@ -47,20 +48,21 @@ export function unreadTopologyProblem({ files }: Workspace): Message | undefined
  * files with errors, the other meaning of an ambiguous figure, and settings that PD rejects.
  */
 export function unreadParts(cluster: Cluster, workspace: Workspace): Message[] {
-  const { files, findings } = workspace;
+  const { files } = workspace;
   const paths = new Set([
     ...filesWithNodesOf(cluster),
     ...(cluster.placement?.ruleFiles ?? []).map(({ path }) => path),
     ...[...filesOf(cluster), cluster.base ?? []].flat().map(planPath),
+    workspace.plans.get(cluster)?.path,
   ]);
   const entries = recordOf(cluster, workspace).filter(({ isQuiet }) => !isQuiet);
   return [
-    ...baseNotes(cluster, workspace),
+    ...overlayNotes(cluster, workspace),
     ...entries.flatMap(({ reason }) => reason ?? []),
     ...files
       .filter((file) => paths.has(file.path) || file.dump?.contents !== undefined)
       .filter((file) => !entries.some(({ path, reason }) => reason && path === file.path))
-      .flatMap((file) => errorMessagesOf(file, findings)),
+      .flatMap((file) => errorMessagesOf(file, workspace)),
     ...files
       .filter(({ path }) => paths.has(path))
       .flatMap(({ read }) =>
@@ -70,8 +72,8 @@ export function unreadParts(cluster: Cluster, workspace: Workspace): Message[] {
   ];
 }
 
-/** Returns one message that sums up a file's errors, or none. `workspaceFindings` may have more errors in the file. */
-function errorMessagesOf(file: AnalysedFile, workspaceFindings: readonly Finding[]): Message[] {
+/** Returns one message that sums up a file's errors, or none. */
+function errorMessagesOf(file: AnalysedFile, { files, findings }: Workspace): Message[] {
   const { path, parsed, read } = file;
   const lines = () => new LineIndex(parsed.text, parsed.whole);
   // Ignore the error about missing volumes if a comment silences it. Older versions of `import` wrote such manifests,
@@ -81,10 +83,10 @@ function errorMessagesOf(file: AnalysedFile, workspaceFindings: readonly Finding
   const errors = [
     ...parsed.problems.map(syntaxFinding),
     ...read.findings.filter((finding) => !isExcused(finding)),
-    ...workspaceFindings.filter(({ at }) => isIn(at, path)),
+    ...findings.filter(({ at }) => isIn(at, path)),
   ].filter(({ severity }) => severity === 'error');
-  const [firstOffset] = errors.map(({ at }) => absolute(at).from).sort((a, b) => a - b);
-  if (firstOffset === undefined) return [];
+  const [first] = errors.map(({ at }) => at).sort((a, b) => absolute(a).from - absolute(b).from);
+  if (first === undefined) return [];
   // Show the syntax error, because the other errors may only follow from it.
   const syntaxError = firstSyntaxError([file]);
   const count = errors.length;
@@ -94,6 +96,6 @@ function errorMessagesOf(file: AnalysedFile, workspaceFindings: readonly Finding
         ...syntaxError,
       }),
     ];
-  const args = { path, line: lines().position(firstOffset).line + 1 };
+  const args = writtenLine(first, files);
   return [message(count === 1 ? messages.oneError : messages.severalErrors, args)];
 }

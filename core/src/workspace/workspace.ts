@@ -29,10 +29,12 @@ import { withKubectlOutput } from './kubectl/apply';
 import { kubectlFilesOf } from './kubectl/choose';
 import { type KubectlOutput, kubectlOutputOf } from './kubectl/output';
 import { kubernetesUpdates } from './kubernetes-updates';
+import { type Layering, layeringOf } from './kustomize/overlays';
+import { type Rendering, renderedTexts, withOverlayFacts } from './kustomize/rendered-files';
 import { isEarlierListName, isHistoryName, mayBelong } from './neighbours';
-import { folderOf, nameOf, resolvePath } from './paths';
+import { folderOf, nameOf, resolvePath, sameFolder } from './paths';
 import { applyPlacement } from './placement';
-import { applyPlans } from './plans';
+import { applyPlans, planPath } from './plans';
 import { withProposals } from './proposal/inherit';
 import { withScaleOutsJoined } from './proposal/scale-outs';
 import { nearestSetting, type SettingsByPath } from './settings';
@@ -41,7 +43,7 @@ import { Stopwatch } from './stopwatch';
 import { withSuspectLabels } from './suspect-labels';
 import { withTenants } from './tenants';
 import { isInState, listsStoresOf, stateFolderOf } from './tree/saved-state';
-import { scopesOf } from './tree/scopes';
+import { joinScopesOf } from './tree/scopes';
 
 /** A single file with its syntax tree (`parsed`), and with the clusters, plan or rules that were read from it (`read`). */
 export interface AnalysedFile extends ReadFile {
@@ -62,6 +64,8 @@ export interface AnalysedFile extends ReadFile {
    * an earlier list of stores, which counts only for the growth.
    */
   readonly history?: 'named' | 'found' | 'list';
+  /** Set for a file that an overlay renders. It exists only in memory. */
+  readonly rendering?: Rendering | undefined;
 }
 
 export interface Workspace {
@@ -73,6 +77,8 @@ export interface Workspace {
   /** The day to which the plans with `asOf` are aged. Without it, each is judged on the day of its figures. */
   readonly agedTo?: Day | undefined;
   readonly settings: SettingsByPath;
+  /** Undefined if the files have no kustomization, and no object of Flux or Argo CD. */
+  readonly layering?: Layering | undefined;
   /** The findings on how the files refer to one another. */
   readonly findings: readonly Finding[];
 }
@@ -175,7 +181,7 @@ export function openWorkspace(
   stopwatch = new Stopwatch(),
 ): Workspace {
   const previousByPath = new Map(previous?.files.map((file) => [file.path, file]));
-  const analysed = files.map((file) => {
+  const written = files.map((file): AnalysedFile => {
     const read = stopwatch.time(file.path, () => readInput(file, previousByPath.get(file.path)));
     return {
       ...read,
@@ -192,7 +198,16 @@ export function openWorkspace(
       unreadable: file.unreadable,
     };
   });
-  const joined = joinClusters(analysed, options.defaultBase);
+  const layering = layeringOf(written);
+  const analysed = layering ? [...written, ...renderedFiles(layering, written, previousByPath)] : written;
+  const joinScopeOf = joinScopesOf(analysed, layering?.parts);
+  const plainlyJoined = joinClusters(analysed, joinScopeOf, options.defaultBase);
+  const joined = layering
+    ? {
+        ...plainlyJoined,
+        clusters: plainlyJoined.clusters.map((cluster) => withOverlayFacts(cluster, layering, analysed)),
+      }
+    : plainlyJoined;
   const planFiles = analysed.flatMap(({ path, read, triesQps }) =>
     read.plan === undefined ? [] : [{ path, plan: triesQps ? { ...read.plan, triesQps } : read.plan }],
   );
@@ -204,15 +219,16 @@ export function openWorkspace(
   const parsedFiles = analysed.map(({ parsed }) => parsed);
   const classFiles = parsedFiles.filter((file) => storageClassesIn(file).length > 0);
   const classFilesBeside = (cluster: Cluster) =>
-    classFiles.filter(({ path }) => folderOf(path) === folderOf(cluster.path));
-  const scopeOf = scopesOf(analysed);
-  const filesByScope = groupBy(parsedFiles, ({ path }) => scopeOf(path));
+    [cluster.path, ...(cluster.overlay?.bases ?? [])]
+      .map((own) => classFiles.filter(({ path }) => sameFolder(path, own) && !layering?.parts.has(path)))
+      .find((beside) => beside.length > 0) ?? [];
+  const filesByScope = groupBy(parsedFiles, ({ path }) => joinScopeOf(path));
   const described = options.keepsScaleOutsApart
     ? joined.clusters
     : withScaleOutsJoined(joined.clusters, analysed, options.cluster);
   const withMonitoring = described.map((cluster) =>
     withStorageClasses(
-      withPrometheus(cluster, filesByScope.get(scopeOf(cluster.path)) ?? []),
+      withPrometheus(cluster, filesByScope.get(joinScopeOf(cluster.path)) ?? []),
       classFilesBeside(cluster),
     ),
   );
@@ -257,9 +273,32 @@ export function openWorkspace(
     clusters,
     plans,
     settings,
+    layering,
     findings: [...joined.findings, ...withPlacement.findings, ...kubernetesUpdates(analysed), ...findings],
   };
   return options.keepsFigures ? workspace : agedTo(workspace, options.today);
+}
+
+/** Reads what the overlays render. Such a file counts as requested if one of the overlay's own files is, or its plan. */
+function renderedFiles(
+  layering: Layering,
+  written: readonly AnalysedFile[],
+  previous: ReadonlyMap<string, AnalysedFile>,
+): AnalysedFile[] {
+  const byPath = new Map(written.map((file) => [file.path, file]));
+  return renderedTexts(layering).map(({ path, text, ...rendering }) => {
+    const own = [...rendering.overlay.ownFiles, planPath(path)].flatMap((one) => byPath.get(one) ?? []);
+    const requested = own.find(({ companion }) => !companion);
+    const { inFolder, inSubfolder } = requested ?? own[0] ?? {};
+    return {
+      ...analyseFile(path, text, previous.get(path)),
+      companion: requested === undefined,
+      governed: own.find(({ governed }) => governed.length > 0)?.governed ?? [],
+      inFolder,
+      inSubfolder,
+      rendering,
+    };
+  });
 }
 
 /** Returns the workspace whose plans are judged on the day `today`, with the amounts that are expected then. */

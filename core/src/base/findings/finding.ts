@@ -54,6 +54,10 @@ export interface Finding {
   readonly fixes: readonly Fix[];
   /** The findings that only follow from this slip, and are not reported beside it. */
   readonly replaces?: readonly Pick<Finding, 'code' | 'at'>[];
+  /** The path of the manifest for which it was found, if that is a base or is rendered by an overlay. */
+  readonly manifest?: string | undefined;
+  /** Its place in the file that an overlay renders, once `at` is the place that the user wrote. */
+  readonly renderedAt?: Place;
   /** Set if the user can end the finding by saying where machines are. */
   readonly unknownPlace?: UnknownPlace;
   /** The path of the faulty value, as TiDB Operator or the Kubernetes API server spells it in its own errors. */

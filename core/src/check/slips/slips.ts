@@ -43,7 +43,8 @@ export function slipFindings(workspace: Workspace, today: string | undefined): r
       ),
     ];
     const symptoms = groupBy(found.filter(isSymptom), ({ at }) => at.block.path);
-    const mayHaveSlip = ({ path, parsed: { problems, text }, read }: AnalysedFile) =>
+    const mayHaveSlip = ({ path, parsed: { problems, text }, read, rendering }: AnalysedFile) =>
+      !rendering &&
       /\.ya?ml$|^[^.]*$/i.test(path) &&
       read.kind !== 'none' &&
       problems.every(({ code }) => symptomCodes.has(code)) &&

@@ -14,6 +14,7 @@ import type { Result } from '../../base/result';
 import { Preview, type Steps } from '../../base/steps';
 import type { PlanFlags } from '../../generate/plan/flags';
 import { withFlags } from '../../generate/what-if/flags';
+import { writtenPath } from '../../input/cluster/rendered-path';
 import { describeCluster } from '../../model/description/describe';
 import { timeAssumedBy } from '../../model/results/proposal/change-result';
 import type { ComparedOption, CompareResult } from '../../model/results/proposal/compare-result';
@@ -94,7 +95,7 @@ export function* comparing(
     if (!edited.ok) return edited;
     versions.push(editedVersion(today.result, edited.result, edits, language));
   }
-  const name = names[0] ?? (today.ok ? today.result.cluster.path : (todaysFiles[0]?.path ?? ''));
+  const name = names[0] ?? (today.ok ? writtenPath(today.result.cluster.path) : (todaysFiles[0]?.path ?? ''));
   // The figures are cached, so the second pass adds only the change plans.
   if (versions.some(({ proposal }) => proposal.ok)) {
     const { result } = yield* comparingVersions(name, today, versions, options, 'figures');

@@ -8,6 +8,7 @@ import { withSettings } from '../../generate/copy/settings';
 import { isFaithful, withTakenOver } from '../../generate/copy/taken-over';
 import { leaderScriptOf } from '../../generate/reshape/leader-rules';
 import { baseOf } from '../../input/cluster/described-in';
+import { savedPath } from '../../input/cluster/rendered-path';
 import { historyPath } from '../../input/import/history/history';
 import { leaderFileNames } from '../../model/description/placement/leader-priorities';
 import type { InputFile } from '../../workspace/files';
@@ -25,7 +26,7 @@ export function filesToWrite(
   version: OpenedCluster,
   language: Language,
 ): InputFile[] {
-  const name = nameOf((today ?? version).cluster.path);
+  const name = nameOf(savedPath((today ?? version).cluster.path));
   // Standard input and pipes have no name by which a folder's topology would be found.
   const files = copiedFiles(version, name.includes('.') ? name : 'topology.yaml', today);
   const text = leaderScriptOf(version, language);

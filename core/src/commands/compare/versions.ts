@@ -8,6 +8,7 @@ import { caveatsOf } from '../../generate/reshape/caveats';
 import { parseEdit } from '../../generate/reshape/cluster-edit';
 import { refusedEdit } from '../../generate/reshape/refused-edit';
 import { editableProposal, withEdit } from '../../generate/reshape/reshape';
+import { writtenPath } from '../../input/cluster/rendered-path';
 import type { InputFile } from '../../workspace/files';
 import type { Note } from '../../workspace/proposal/note';
 import { type OpenedCluster, type Proposal, proposalOf } from '../../workspace/proposal/proposal';
@@ -43,7 +44,7 @@ export function otherVersion(
   const proposal = openProposal({ today: todaysFiles, wanted }, options);
   const opened = proposal.ok ? proposal : openAlone(wanted, options);
   return {
-    name: name ?? (opened.ok ? opened.result.cluster.path : (wanted[0]?.path ?? '')),
+    name: name ?? (opened.ok ? writtenPath(opened.result.cluster.path) : (wanted[0]?.path ?? '')),
     opened,
     proposal,
   };

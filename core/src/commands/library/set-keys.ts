@@ -9,8 +9,8 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { chooseCluster } from '../../workspace/choose-cluster';
 import type { InputFile } from '../../workspace/files';
 import { isAnswerable } from '../../workspace/open';
-import { planPath } from '../../workspace/plans';
-import { proposalOf } from '../../workspace/proposal/proposal';
+import { borrowedPlanPath, planPath } from '../../workspace/plans';
+import { proposalOf, textIn } from '../../workspace/proposal/proposal';
 import { scenarioTargets } from '../../workspace/scenario-targets';
 import { openWorkspace, type Workspace } from '../../workspace/workspace';
 import type { AnswerOptions } from '../answer';
@@ -55,15 +55,18 @@ export function withSetKeys(
         ? withFlags(proposalOf(workspace, cluster), { set }, { keepsDumps: true, measured })
         : undefined;
     if (flagged?.ok === false && isAsked && !isCheck) return flagged;
+    const borrowed = cluster
+      ? textIn(files, borrowedPlanPath({ cluster, plan: workspace.plans.get(cluster) }) ?? '')
+      : '';
     // Without a cluster that can be modelled, no measurement can be scaled, so the keys are only written.
     const changes = flagged?.ok
       ? { ...flagged, result: flagged.result.changes }
-      : planChanges(files, path, entries.result);
+      : planChanges([...files, { path, text: borrowed }], path, entries.result);
     if (!changes.ok && isAsked) return changes;
     if (!changes.ok) continue;
     if (flagged?.ok && isAsked) notes.push(...flagged.result.notes);
-    const { governed = [], companion } = edited.get(cluster?.path ?? '') ?? {};
-    const file = edited.get(path) ?? { path, text: '', governed, ...(companion && { companion }) };
+    const { governed = [], companion } = workspace.files.find((one) => one.path === cluster?.path) ?? {};
+    const file = edited.get(path) ?? { path, text: borrowed, governed, ...(companion && { companion }) };
     edited.set(path, {
       ...file,
       ...(flagged?.ok && flagged.result.plan?.triesQps && { triesQps: true }),
@@ -79,7 +82,7 @@ export function withSetKeys(
 
 /** Returns the paths of the plan files to edit or create, each with its cluster if it has one. */
 function plansOf(
-  { files, clusters, plans }: Workspace,
+  { files, clusters, plans, layering }: Workspace,
   { todaysFiles }: Options,
 ): Map<string, Cluster | undefined> {
   const byPath = new Map<string, Cluster | undefined>(
@@ -89,14 +92,17 @@ function plansOf(
     files.flatMap(({ read }) => read.scenario ?? []),
     clusters,
   );
-  for (const cluster of clusters) {
+  for (const cluster of clusters.filter(({ path }) => !layering?.parts.has(path))) {
     // A new plan file for a later state of a cluster would hide the one that this state inherits.
     const isLater =
       todaysFiles !== undefined ||
       cluster.base !== undefined ||
       applied.some(({ base, target }) => target === cluster && base !== cluster);
     const plan = plans.get(cluster);
-    const path = plan && !plan.hasNoFile ? plan.path : isLater ? undefined : planPath(cluster.path);
+    // An edit of an overlay goes into a copy of its base's plan file.
+    const isBorrowed = borrowedPlanPath({ cluster, plan }) !== undefined;
+    const path =
+      plan && !plan.hasNoFile && !isBorrowed ? plan.path : isLater ? undefined : planPath(cluster.path);
     if (path !== undefined && !(isLater && byPath.get(path))) byPath.set(path, cluster);
   }
   return byPath;

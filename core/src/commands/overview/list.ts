@@ -8,6 +8,7 @@ import { type Result, refused } from '../../base/result';
 import { type Analysis, type AnalysisOptions, analyse } from '../../check/analyse';
 import type { Cluster } from '../../input/cluster/cluster';
 import { baseOf, filesOf, holdsClusters } from '../../input/cluster/described-in';
+import { writtenPath } from '../../input/cluster/rendered-path';
 import type { ClusterNames } from '../../model/results/overview/overview-result';
 import {
   chooseCluster,
@@ -19,6 +20,9 @@ import {
 } from '../../workspace/choose-cluster';
 import type { InputFile } from '../../workspace/files';
 import { withoutLaterStates } from '../../workspace/joining';
+import { failedOverlays, overlayProblem } from '../../workspace/kustomize/doubts';
+import { withoutBases } from '../../workspace/kustomize/lineage';
+import { renderingAt } from '../../workspace/kustomize/rendered-files';
 import { planPath } from '../../workspace/plans';
 import { lostTopology, unreadFindings } from '../../workspace/record/findings';
 import { hiddenTopology } from '../../workspace/record/strays';
@@ -83,7 +87,8 @@ export function listClusters(files: readonly InputFile[], options: ListOptions):
 /** Returns all deployed clusters of files that have been read. Their plans must have been aged to today. */
 export function clustersIn(read: Analysis): ListedCluster[] {
   const analysis = { ...read, allFindings: [...read.allFindings, ...unreadFindings(read)] };
-  const found = [...deployedClusters(analysis), ...unreadTopologies(analysis)].sort((a, b) =>
+  const failed = failedOverlays(analysis).map((one) => ({ ...one, cluster: undefined }));
+  const found = [...deployedClusters(analysis), ...unreadTopologies(analysis), ...failed].sort((a, b) =>
     compareTexts(a.path, b.path),
   );
   return namesOf(found, analysis).map((named) => ({ ...named, analysis }));
@@ -93,7 +98,7 @@ type Found = Pick<ListedCluster, 'cluster' | 'problem' | 'path'>;
 
 /** A scale-out file or another version stands for the cluster that it changes. */
 function deployedClusters(analysis: Analysis): Found[] {
-  const requested = withoutLaterStates(requestedClusters(analysis), analysis);
+  const requested = withoutLaterStates(withoutBases(requestedClusters(analysis)), analysis);
   const bases = requested.flatMap((cluster) => baseOf(cluster, analysis.clusters) ?? []);
   const clusters = oneStateOfEach([...new Set([...requested, ...bases])], 'today');
   const wholeNames = new Set(clusters.flatMap(({ fragment, name }) => (fragment ? [] : name)));
@@ -105,8 +110,9 @@ function deployedClusters(analysis: Analysis): Found[] {
     if (fragment && (isPatch || isScaleOut || (kubernetes !== undefined && wholeNames.has(name)))) return [];
     const problem = fragment
       ? fragmentProblem(cluster, analysis)
-      : syntaxRefusal(filesOf(cluster).flatMap((own) => filesByPath.get(own) ?? []));
-    return [{ cluster, problem, path }];
+      : (overlayProblem(renderingAt(path, analysis.files)?.overlay, analysis) ??
+        syntaxRefusal(filesOf(cluster).flatMap((own) => filesByPath.get(own) ?? [])));
+    return [{ cluster, problem, path: writtenPath(path) }];
   });
 }
 
@@ -122,7 +128,13 @@ function unreadTopologies(analysis: Analysis): Found[] {
     if (hidden) return { cluster: undefined, problem: hidden, path };
     // The file may have been read only because its plan file was requested.
     const isRequested = !companion || (plan !== undefined && !plan.companion);
-    if (!isRequested || read.clusters.length > 0 || isFoundTemplate(file)) return [];
+    if (
+      analysis.layering?.parts.has(path) ||
+      !isRequested ||
+      read.clusters.length > 0 ||
+      isFoundTemplate(file)
+    )
+      return [];
     const isMeant = (read.kind === 'none' || holdsClusters(read.kind)) && isMeantAsTopology(path, analysis);
     if (!isMeant && (!holdsClusters(read.kind) || read.kind === 'tiup-scale-out')) return [];
     const problem =

@@ -2,8 +2,11 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { clusterId } from '../../input/cluster/cluster-id';
+import { writtenPath } from '../../input/cluster/rendered-path';
 import { topologyName } from '../../input/formats/tiup/topology';
 import type { ClusterNames, ClusterOverview } from '../../model/results/overview/overview-result';
+import { operandOf } from '../../workspace/kustomize/doubts';
+import { nameWithFolder } from '../../workspace/kustomize/lineage';
 import { commonFolder, folderOf, resolvePath } from '../../workspace/paths';
 import type { Workspace } from '../../workspace/workspace';
 import type { FoundCluster } from '../overall';
@@ -13,7 +16,7 @@ export function namesOf<One extends FoundCluster>(
   found: readonly One[],
   workspace: Workspace,
 ): (One & ClusterNames)[] {
-  const byPath = groupBy(workspace.clusters, ({ path }) => path);
+  const byPath = groupBy(workspace.clusters, ({ path }) => writtenPath(path));
   const inFolders = new Set(workspace.files.flatMap(({ path, inFolder }) => (inFolder ? path : [])));
   // A folder is shorter, but with another cluster or a scale-out file in it, a command would answer for those too.
   const pathToName = (path: string) => {
@@ -28,14 +31,22 @@ export function namesOf<One extends FoundCluster>(
     const { cluster, path } = one;
     const ownName = cluster?.name ?? (folderOf(path).split('/').at(-1) || path);
     const id = cluster ? clusterId(cluster) : ownName;
-    return { one, ownName, id, path, sharesFile: (byPath.get(path)?.length ?? 0) > 1 };
+    const inFolder = cluster?.overlay && nameWithFolder(cluster);
+    return { one, ownName, id, path, inFolder, sharesFile: (byPath.get(path)?.length ?? 0) > 1 };
   });
   return withUniqueNames(named).map(({ one, name, label, id, sharesFile }) => ({
     ...one,
     name,
     label,
     id,
-    input: [one.cluster ? pathToName(one.path) : one.path, ...(sharesFile ? ['--cluster', id] : [])],
+    input: [
+      one.cluster?.overlay
+        ? operandOf(one.cluster, workspace)
+        : one.cluster
+          ? pathToName(one.path)
+          : one.path,
+      ...(sharesFile ? ['--cluster', id] : []),
+    ],
   }));
 }
 
@@ -61,7 +72,7 @@ export function labelledByFolder<One extends FoundCluster & ClusterNames>(
 export function withDistinctNames(overviews: readonly ClusterOverview[]): ClusterOverview[] {
   const named = overviews.map((one) => {
     const { label, id, path, input } = one.row;
-    return { one, ownName: label, id, path, sharesFile: input.length > 1 };
+    return { one, ownName: label, id, path, sharesFile: input.includes('--cluster') };
   });
   return withUniqueNames(named).map(({ one: { row, orders }, name, label }) => ({
     row: { ...row, name, label },
@@ -73,6 +84,8 @@ interface Named extends Pick<ClusterNames, 'id' | 'path'> {
   /** The name that the files give, which other clusters may have too. */
   readonly ownName: string;
   readonly sharesFile: boolean;
+  /** For an overlay's cluster, its name with the overlay's folder. */
+  readonly inFolder?: string | undefined;
 }
 
 function withUniqueNames<One extends Named>(
@@ -92,7 +105,7 @@ function withUniqueNames<One extends Named>(
       place === '' || place.split(/[/.]/).includes(ownName) ? place || ownName : `${place}/${ownName}`;
     return {
       ...one,
-      name: firstUnique(nameOf, (other) => (sharesFile ? other.id : other.path), idOf),
+      name: firstUnique(nameOf, (other) => other.inFolder ?? (sharesFile ? other.id : other.path), idOf),
       label: firstUnique(
         nameOf,
         idOf,

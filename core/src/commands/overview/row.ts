@@ -21,8 +21,8 @@ import { survivalOf } from '../../present/summaries/overview/survival';
 import { storeDisks } from '../../present/summaries/size/key-figures';
 import { horizonMonthsOf } from '../../present/summaries/size/lines';
 import { filesAbout } from '../../workspace/files-about';
+import { overlayNotes } from '../../workspace/kustomize/doubts';
 import { proposalOf, withCluster } from '../../workspace/proposal/proposal';
-import { baseNotes } from '../../workspace/unapplied-patches';
 import { agedTo } from '../../workspace/workspace';
 import { brokenRelatedFile, unusableVerdict } from '../overall';
 import { findingRemedies } from '../size';
@@ -90,7 +90,7 @@ export function* workingOut(
     errors: countOf('error'),
     warnings: countOf('warning'),
     asOf: (cluster && figureDaysOf(cluster, analysis.plans.get(cluster))?.asOf) ?? null,
-    leftOut: cluster ? baseNotes(cluster, analysis).map((note) => render(note, language)) : [],
+    leftOut: cluster ? overlayNotes(cluster, analysis).map((note) => render(note, language)) : [],
     uncounted: uncountedOf(answers),
     ignored: (answers.ignored ?? []).flatMap(({ part, text }) => (isUsable && part === 'also' ? text : [])),
   };

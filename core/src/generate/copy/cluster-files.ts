@@ -2,6 +2,7 @@
 
 import { applyEdits } from '../../base/text/edit/edit';
 import { baseOf, filesOf } from '../../input/cluster/described-in';
+import { savedPath } from '../../input/cluster/rendered-path';
 import { planPath } from '../../input/formats/plan/edit';
 import { baseDirective, type InputFile } from '../../workspace/files';
 import { supportingFiles } from '../../workspace/files-about';
@@ -58,7 +59,7 @@ export function copiedFiles(opened: OpenedCluster, name: string, today?: OpenedC
   return [...newPaths].map(([file, path]) => ({
     path,
     text: withBase(file, baseFor(file, path)),
-    copyOf: file.path,
+    copyOf: file.rendering?.bases.at(-1) ?? file.path,
   }));
 }
 
@@ -91,7 +92,9 @@ function placementFiles({ cluster, workspace }: OpenedCluster, today: OpenedClus
 
 /** Returns a path relative to `folder`. The result never leads out of that folder. */
 function pathWithin(folder: string, path: string): string {
-  return path.slice(folder.length).replace(/^(?:\.\.\/|[a-z]:\/|\/)+/i, '');
+  return savedPath(path)
+    .slice(folder.length)
+    .replace(/^(?:\.\.\/|[a-z]:\/|\/)+/i, '');
 }
 
 /** Returns the path, with a number in its name if it is taken. Some disks ignore the case of letters. */

@@ -20,6 +20,7 @@ import { hoursPerMonth } from '../../base/units/factors';
 import { clusterErrorsAndWarnings } from '../../check/analyse';
 import type { Cluster } from '../../input/cluster/cluster';
 import { rankOf } from '../../input/cluster/level-names';
+import { writtenPath } from '../../input/cluster/rendered-path';
 import { unstatedSurvival } from '../../input/cluster/survive-objective';
 import { planPath } from '../../input/formats/plan/edit';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
@@ -89,7 +90,7 @@ export function readToday(files: readonly InputFile[], day: string | undefined):
   if (!chosen.ok) return chosen;
   const today = proposalOf(workspace, chosen.result);
   return findingsOf(today).some(({ severity }) => severity === 'error')
-    ? refused(messages.errors, { path: today.cluster.path })
+    ? refused(messages.errors, { path: writtenPath(today.cluster.path) })
     : { ok: true, result: today };
 }
 
@@ -162,7 +163,7 @@ export function* designGrownCluster(
   today: Proposal,
   flagNotes: readonly Message[],
 ): Steps<DesignAttempt> {
-  const what = message(messages.what, { path: today.cluster.path });
+  const what = message(messages.what, { path: writtenPath(today.cluster.path) });
   const reject = (cause: Rejection['cause'], reason: Message): DesignAttempt => ({
     rejected: [{ cause, what, reason }],
   });

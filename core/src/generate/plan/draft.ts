@@ -4,6 +4,7 @@ import { databaseRoles } from '../../base/facts/hardware';
 import { type Format, formatIn, type Language, tr } from '../../base/messages/message';
 import { flowText, stringText } from '../../base/text/edit/render';
 import type { Cluster } from '../../input/cluster/cluster';
+import { savedPath } from '../../input/cluster/rendered-path';
 import { locationsBySubnet } from '../../input/cluster/subnets';
 import { unnamedZoneSpread } from '../../input/formats/operator/domains';
 import { advisedMachine } from '../../input/formats/plan/advised-machine';
@@ -31,7 +32,7 @@ const messages = {
  */
 export function planDraft(cluster: Cluster, language: Language): string {
   const format = formatIn(language);
-  const topology = cluster.path.split('/').at(-1) ?? cluster.path;
+  const topology = savedPath(cluster.path).split('/').at(-1) ?? cluster.path;
   const level = zoneLevel(cluster);
   const sections = [
     [`# ${format(messages.title, { topology })}`, `# ${format(messages.howToUse)}`],

@@ -26,6 +26,7 @@ export type DocumentKind =
   | 'tiup-scale-out'
   | 'tidbcluster'
   | 'operator-v2'
+  | 'kustomization'
   | 'plan'
   | 'scenario'
   | 'settings'
@@ -235,6 +236,17 @@ export interface ClusterPart {
   readonly path: string;
 }
 
+/** The kustomization, or the object of Flux or Argo CD, that renders a cluster. */
+export interface ClusterOverlay {
+  /** The file in which it is written, and the folder of that file. The working folder is `.`. */
+  readonly path: string;
+  readonly folder: string;
+  /** That file, and the patches and resources that it lists in its folder. */
+  readonly ownFiles: readonly string[];
+  /** The manifests that the cluster is made of, the nearest first. */
+  readonly bases: readonly string[];
+}
+
 /** How TiUP logs in to a machine that is not yet part of the cluster. */
 export interface SshLogin {
   readonly user?: string;
@@ -267,8 +279,12 @@ export interface Cluster extends ClusterVariables {
   readonly scaleOutRoot?: YamlNode | undefined;
   /** True for a part of a cluster, such as a patch or a scale-out file without its topology. Cluster-wide rules skip it. */
   readonly fragment: boolean;
-  /** True for a fragment that a `kustomization.yaml` lists as a patch. */
+  /** True for a fragment that a `kustomization.yaml` lists as a patch, or that an overlay in its own folder changes. */
   readonly isPatch?: true;
+  /** Set if an overlay renders the cluster. Its `path` is then that of a file which exists only in memory. */
+  readonly overlay?: ClusterOverlay;
+  /** True if the cluster reaches Kubernetes only through overlays. */
+  readonly isBase?: true;
   /** The sections that are missing for a whole cluster. Applies to fragments, and to files that list only stores. */
   readonly missing: readonly string[];
   readonly place: Place;

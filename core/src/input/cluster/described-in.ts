@@ -26,9 +26,9 @@ export function baseOf(proposed: Cluster, clusters: readonly Cluster[]): Cluster
     : clusters.find((other) => other.path === base && (kubernetes === undefined || other.name === name));
 }
 
-/** Returns whether a file describes a cluster, alone or together with other files. */
+/** Returns whether a file describes a cluster, alone or together with other files. An overlay's own files describe its clusters. */
 export function isDescribedIn(cluster: Cluster, path: string): boolean {
-  return filesOf(cluster).includes(path);
+  return filesOf(cluster).includes(path) || cluster.overlay?.ownFiles.includes(path) === true;
 }
 
 /** Returns whether files of a kind define clusters or parts of clusters, unlike plans and dumps. */

@@ -7,6 +7,7 @@ import { limits } from '../../base/text/tree/limits';
 import type { Place } from '../../base/text/tree/node';
 import { asScalar, find } from '../../base/text/tree/walk';
 import type { Cluster } from '../cluster/cluster';
+import { writtenPath } from '../cluster/rendered-path';
 import { setsReplicas, sqlTableName } from '../cluster/tiflash-statements';
 import { requestedPods } from './operator/pods';
 
@@ -35,7 +36,12 @@ export function whyTooLarge(cluster: Cluster): Message | undefined {
   if (exceeded !== undefined || cluster.instances.length <= limits.pods) return exceeded?.message;
   for (const [role, { length: count }] of groupBy(cluster.instances, ({ role }) => role))
     if (count > limits.pods)
-      return message(tooManyNodes, { path: cluster.path, count, role: roleName(role), limit: limits.pods });
+      return message(tooManyNodes, {
+        path: writtenPath(cluster.path),
+        count,
+        role: roleName(role),
+        limit: limits.pods,
+      });
   return undefined;
 }
 

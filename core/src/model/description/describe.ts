@@ -14,6 +14,7 @@ import type { RuleSet } from '../../engines/placement/rules/rule-set';
 import type { RaftstoreSettings } from '../../engines/raft/tikv/settings';
 import { asRunning, dumpedCommandsOf, isAssumedLeaving } from '../../input/cluster/as-running';
 import type { Cluster } from '../../input/cluster/cluster';
+import { writtenPath } from '../../input/cluster/rendered-path';
 import type { RunningRegions } from '../../input/cluster/running';
 import { podsWithAssumedZone, withUnnamedZones } from '../../input/formats/operator/domains';
 import { withMonitorPods } from '../../input/formats/operator/monitors';
@@ -283,7 +284,7 @@ function describeAnew(written: Cluster, plan: Plan | undefined): Description {
   return {
     source: { cluster: written, plan },
     name: cluster.name,
-    path: cluster.path,
+    path: writtenPath(cluster.path),
     version,
     isVersionAssumed: cluster.version.origin === 'default',
     kind: cluster.kind,

@@ -20,6 +20,8 @@ import { levelKeys } from '../../model/description/failures/levels';
 import { nodesByRole } from '../../model/description/failures/nodes-by-role';
 import { likelyCluster } from '../../model/description/likely';
 import type { TopologyInstance, TopologyKind, TopologyNode } from '../../model/results/picture/topology';
+import { writtenPlaces } from '../../workspace/kustomize/rendered-files';
+import type { AnalysedFile } from '../../workspace/workspace';
 
 /** The roles that are drawn. Monitoring is left out, because it takes no part in serving data. */
 const drawnRoles: readonly Role[] = [
@@ -46,12 +48,13 @@ interface DraftNode {
 /**
  * Returns the cluster's tree: location labels from coarse to fine, then machines. A machine without labels is placed
  * in the zone of the other machines in its subnet. `lineIndexes` has the line index of each file, by path. With `described`,
- * the tree also has the zones and cities that `location-labels` lacks.
+ * the tree also has the zones and cities that `location-labels` lacks. An overlay's cluster needs the `files`.
  */
 export function topologyOf(
   written: Cluster,
   lineIndexes: ReadonlyMap<string, LineIndex>,
   described?: Description,
+  files: readonly AnalysedFile[] = [],
 ): TopologyNode {
   // The answers assume three zones for a manifest that names none, so the picture has them too.
   const zoned = written.kubernetes?.nodes ? withPodZones(written) : withUnnamedZones(written);
@@ -86,14 +89,15 @@ export function topologyOf(
       keysByLevel,
     );
     // `head` is the place where the instance begins in its file.
-    const { path } = instance.head.block;
+    const [head] = writtenPlaces(instance.head, files);
+    const { path } = head.block;
     const { tiflashMode } = instance;
     parent.instances.push({
       role: instance.role,
       id: instance.id,
       ...((tiflashMode === 'write' || tiflashMode === 'compute') && { tiflashMode }),
       domains: domainsOf(instance, cluster.kubernetes?.nodeOfPod?.get(instance.id)),
-      at: lineIndexes.get(path)?.position(absolute(instance.head).from) ?? { line: 0, character: 0 },
+      at: lineIndexes.get(path)?.position(absolute(head).from) ?? { line: 0, character: 0 },
       path,
     });
   }

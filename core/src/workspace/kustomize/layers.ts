@@ -1,110 +1,121 @@
-/**
- * Finds the *layers* above a cluster's manifests: the kustomizations, and the objects of Flux and Argo CD, through which
- * they pass before Kubernetes gets them.
- */
+/** Finds the *layers* among some files: the kustomizations, and the objects of Flux and Argo CD. */
 
 import { remembered } from '../../base/collections/remembered';
-import type { MapNode } from '../../base/text/tree/node';
-import { asMap, mapAt, textAt } from '../../base/text/tree/walk';
+import type { ParsedFile } from '../../base/text/tree/node';
+import { mapAt } from '../../base/text/tree/walk';
 import { isTemplate } from '../../base/text/yaml/templates';
-import type { Cluster } from '../../input/cluster/cluster';
-import { filesOf, manifestsOf } from '../../input/cluster/described-in';
-import { deliveriesIn, type GitOpsSource, renderCommand } from '../../input/formats/gitops';
-import type { ReadFile } from '../files';
-import { isKustomization, pathsUnder } from '../overlays';
-import { folderOf, resolvePath, sameFolder } from '../paths';
+import { deliveriesIn, deliveriesOf, type GitOpsSource, renderCommand } from '../../input/formats/gitops';
+import { folderOf, resolvePath } from '../paths';
+import { build } from './build/build';
+import { isComponent, isKustomization, kustomizationIn } from './build/kustomization';
+import type { FileTree, Layer } from './build/types';
 
-export interface Layer {
-  readonly file: ReadFile;
-  /** The maps with the keys of a kustomization. */
-  readonly edits: readonly MapNode[];
-  /** The folder that the layer renders. It is undefined if that is not among the files. */
-  readonly folder: string | undefined;
-  /** Set for an object of Flux or Argo CD. */
-  readonly delivery?: GitOpsSource;
+export interface Layers {
+  /** Components are not among them, because they render nothing by themselves. */
+  readonly placed: readonly Layer[];
+  /** The objects of Flux and Argo CD whose folder is not among the files. */
+  readonly unplaced: readonly GitOpsSource[];
+  /** For an object of Flux or Argo CD that other layers patch, the files of those layers. */
+  readonly patchedIn: ReadonlyMap<Layer, readonly string[]>;
 }
 
-/** Returns all layers among the files. An object has one for each folder that its path may mean. */
-export const layersIn = remembered((files: readonly ReadFile[]): readonly Layer[] =>
-  files.flatMap((file): Layer[] => {
-    const { path, documents } = file.parsed;
-    const deliveries = deliveriesIn(file.parsed);
-    // Many repositories keep Flux's Kustomization in a file of Kustomize's name.
-    if (isKustomization(path) && deliveries.length === 0)
-      return [{ file, edits: [asMap(documents[0]?.root) ?? []].flat(), folder: folderOf(path) }];
-    return deliveries.flatMap((delivery) => {
-      const folders = foldersMeant(delivery.source, path, files);
-      const layer = { file, edits: delivery.edits, delivery };
-      return (folders.length > 0 ? folders : [undefined]).map((folder) => ({ folder, ...layer }));
-    });
-  }),
-);
+/** Returns all layers. An object has one for each folder that its path may mean, and for each way in which it is patched. */
+export function layersIn(files: readonly ParsedFile[], tree: FileTree): Layers {
+  const folders = new Set(files.flatMap(({ path }) => (isKustomization(path) ? folderOf(path) : [])));
+  const kustomizations = [...folders]
+    .flatMap((folder) => kustomizationIn(folder, tree) ?? [])
+    .filter((layer) => !isComponent(layer));
+  const layersOf = (delivery: GitOpsSource, path: string): Layer[] =>
+    foldersOfDelivery(delivery, path, foldersIn(tree)).map((folder) => ({
+      path,
+      root: delivery.root,
+      folder,
+      delivery,
+    }));
+  const written = files.flatMap((file) =>
+    deliveriesIn(file).map((delivery) => ({ delivery, layers: layersOf(delivery, file.path) })),
+  );
+  const outer = written.length === 0 ? [] : [...kustomizations, ...written.flatMap(({ layers }) => layers)];
+  const patchedIn = new Map<Layer, readonly string[]>();
+  const unplaced: GitOpsSource[] = [];
+  const [patched, unchanged] = [new Set<unknown>(), new Set<unknown>()];
+  for (const top of topsAmong(outer, tree)) {
+    const { objects, sources } = build(top, tree);
+    for (const { root, source, changedBy } of objects) {
+      const deliveries = mapAt(root, 'spec') === mapAt(source, 'spec') ? [] : deliveriesOf(root);
+      (deliveries.length > 0 ? patched : unchanged).add(source);
+      for (const delivery of deliveries) {
+        const layers = layersOf(delivery, changedBy.at(-1)?.path ?? top.path);
+        for (const layer of layers) patchedIn.set(layer, sources);
+        if (layers.length === 0) unplaced.push(delivery);
+      }
+    }
+  }
+  // An Application applies the overrides in its folder. They stand alone only if it is not among the files.
+  const isApplied = ({ folder, delivery }: Layer) =>
+    delivery?.isOwnFolder &&
+    outer.some(
+      (one) => one.folder === folder && one.delivery?.tool === delivery.tool && !one.delivery.isOwnFolder,
+    );
+  const asWritten = written.filter(
+    ({ delivery: { root }, layers }) =>
+      (unchanged.has(root) || !patched.has(root)) && !layers.some(isApplied),
+  );
+  return {
+    placed: [...kustomizations, ...asWritten.flatMap(({ layers }) => layers), ...patchedIn.keys()],
+    unplaced: [
+      ...asWritten.flatMap(({ delivery, layers }) => (layers.length > 0 ? [] : delivery)),
+      ...unplaced,
+    ],
+    patchedIn,
+  };
+}
 
-const foldersOf = remembered((files: readonly ReadFile[]): readonly string[] => {
-  const folders = new Set(files.map(({ parsed }) => folderOf(parsed.path)));
+/** Returns the layers that no other one includes. */
+export function topsAmong(layers: readonly Layer[], tree: FileTree): Layer[] {
+  const included = new Set(
+    layers.flatMap((layer) => {
+      const { objects, deleted } = build(layer, tree);
+      return [...objects, ...deleted].flatMap((object) => object.layers.filter((inner) => inner !== layer));
+    }),
+  );
+  return layers.filter((layer) => !included.has(layer));
+}
+
+const foldersIn = remembered(({ paths }: FileTree) => foldersOf(paths));
+
+/** Returns the folders of some files, with all folders above them. */
+export function foldersOf(paths: readonly string[]): string[] {
+  const folders = new Set(paths.map(folderOf));
   // The loop also visits the folders that it adds.
   for (const folder of folders) folders.add(folderOf(folder));
   return [...folders].filter((folder) => folder !== '');
-});
+}
 
 /**
- * Returns the folders that a path from the root of a repository may mean. That root is not known, so the ends of the
- * paths are compared. The root itself, or a path with a placeholder, could mean any folder, and gives none.
+ * Returns those of the `folders` that an object in the file `from` may deploy. Its path begins at the root of a repository.
+ * That root is not known, so the ends of the paths are compared. The root itself, or a path with a placeholder, could mean
+ * any folder, and gives none.
  */
-export function foldersMeant(source: string, from: string, files: readonly ReadFile[]): string[] {
+export function foldersOfDelivery(
+  { source, isOwnFolder }: GitOpsSource,
+  from: string,
+  folders: readonly string[],
+): string[] {
+  if (isOwnFolder) return [folderOf(from)];
   const wanted = resolvePath('', source.replace(/^\/+/, '')).replace(/^(?:\.\.\/)+/, '');
   if (wanted === '' || isTemplate(source)) return [];
-  const inside = foldersOf(files).filter((folder) => `/${folder}`.endsWith(`/${wanted}`));
+  const inside = folders.filter((folder) => `/${folder}`.endsWith(`/${wanted}`));
   const inOwnRepository = inside.filter((folder) => from.startsWith(folder.slice(0, -wanted.length)));
   if (inside.length > 0) return inOwnRepository.length > 0 ? inOwnRepository : inside;
   // The working folder may lie below the root.
-  return foldersOf(files)
+  return folders
     .filter((folder) => wanted.endsWith(`/${folder.replace(/^(?:\.\.\/)+/, '')}`))
     .sort((one, other) => other.length - one.length)
     .slice(0, 1);
 }
 
-/** Returns the layers that include one of these files, directly or through other layers. */
-export function layersAbove(paths: readonly string[], files: readonly ReadFile[]): Layer[] {
-  const layers = layersIn(files);
-  const kustomizations = layers
-    .filter(({ delivery }) => !delivery)
-    .map((layer) => ({ layer, includes: pathsUnder(layer.file.parsed, 'resources', 'bases', 'components') }));
-  const unlistedFolders = paths.flatMap((path) =>
-    kustomizations.some(({ layer }) => sameFolder(layer.file.parsed.path, path)) ? [] : folderOf(path),
-  );
-  const found = new Set<Layer>();
-  // The loop also visits the folders that it adds.
-  const reached = new Set([...paths, ...unlistedFolders]);
-  for (const path of reached) {
-    for (const { layer } of kustomizations.filter(({ includes }) => includes.includes(path))) {
-      found.add(layer);
-      reached.add(folderOf(layer.file.parsed.path));
-    }
-  }
-  // Of a folder without a kustomization, all that lies below it is deployed.
-  const renders = (folder: string) =>
-    reached.has(folder) ||
-    (kustomizations.every(({ layer }) => layer.folder !== folder) &&
-      [...reached].some((path) => path.startsWith(`${folder}/`)));
-  return [...layers.filter(({ delivery, folder }) => delivery && folder && renders(folder)), ...found];
-}
-
-/** Returns true if a cluster's manifests have the label that Flux adds last, and so have passed all layers. */
-export function isDelivered(cluster: Cluster): boolean {
-  return manifestsOf(cluster).every((root) =>
-    textAt(mapAt(root, 'metadata', 'labels'), 'kustomize.toolkit.fluxcd.io/name'),
-  );
-}
-
 /** Returns the command that prints a layer's result. */
 export function commandOf({ delivery, folder }: Layer): string {
-  return delivery ? renderCommand(delivery, folder) : `kubectl kustomize ${folder || '.'}`;
-}
-
-/** Returns the Kustomization of Flux that fills in the variables of a cluster's manifests. */
-export function substitutingLayer(cluster: Cluster, files: readonly ReadFile[]): Layer | undefined {
-  return layersAbove(filesOf(cluster), files).find(({ delivery }) =>
-    mapAt(delivery?.root, 'spec', 'postBuild'),
-  );
+  return delivery ? renderCommand(delivery, folder || '.') : `kubectl kustomize ${folder || '.'}`;
 }

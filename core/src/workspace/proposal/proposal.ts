@@ -6,7 +6,7 @@
 import { remembered } from '../../base/collections/remembered';
 import { message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
-import { checkEdits, type FileChange } from '../../base/text/edit/checked-edits';
+import { changeBetween, type FileChange } from '../../base/text/edit/checked-edits';
 import type { Edit } from '../../base/text/tree/node';
 import type { Cluster } from '../../input/cluster/cluster';
 import { baseOf } from '../../input/cluster/described-in';
@@ -15,9 +15,10 @@ import { withFormerSubnets } from '../../input/cluster/subnets';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { type Difference, differenceOf } from '../../model/difference/difference';
 import { changedFiles, type InputFile } from '../files';
-import { filesAbout, supportingFiles } from '../files-about';
+import { filesAbout, overlaySources, supportingFiles } from '../files-about';
 import { outgrowsNodes } from '../kubectl/grown-pools';
-import { type PlannedCluster, planPath, withFullLevel } from '../plans';
+import { checkedChanges, inWrittenFiles } from '../kustomize/written-changes';
+import { borrowedPlanPath, type PlannedCluster, planPath, withFullLevel } from '../plans';
 import { type AnalysedFile, openWorkspace, type Workspace, type WorkspaceOptions } from '../workspace';
 import { asProposed, todayUnder, withBorrowedPlan } from './inherit';
 import type { Note } from './note';
@@ -144,12 +145,15 @@ export function asToday(proposal: Proposal): Proposal {
 
 /** Returns the files that must be read again after an edit. They include the cluster's plan, even if it is still empty. */
 export function filesToReopen(cluster: Cluster, workspace: Workspace): readonly InputFile[] {
-  const files = workspace.files.filter(({ history }) => !history || history === 'list').map(toInputFile);
+  const files = workspace.files
+    .filter(({ history, rendering }) => !rendering && (!history || history === 'list'))
+    .map(toInputFile);
   // A cluster has `tenants` if other clusters share its machines. Those clusters and a base have files of their own.
   if (cluster.tenants !== undefined || cluster.base !== undefined) return files;
   const paths = new Set([
     ...filesAbout(cluster, workspace),
     ...supportingFiles(cluster, workspace).map(({ path }) => path),
+    ...overlaySources(cluster, workspace),
     planPath(cluster.path),
     ...workspace.settings.keys(),
   ]);
@@ -199,19 +203,27 @@ export function textIn(files: readonly InputFile[], path: string): string {
 
 /** Returns the changes that edits make to the proposal's files. Refuses edits that would damage a file. */
 export function changesOf({ workspace }: Proposal, edits: readonly Edit[]): Result<readonly FileChange[]> {
-  return checkEdits(
-    edits,
-    workspace.files.map(({ parsed }) => parsed),
-  );
+  return checkedChanges(edits, workspace.files);
 }
 
 /** Returns the proposal after more changes to its files. Refuses if the files then no longer contain its cluster. */
-export function withChanges(proposal: Proposal, changes: readonly FileChange[]): Result<Proposal> {
+export function withChanges(proposal: Proposal, wanted: readonly FileChange[]): Result<Proposal> {
+  const written = inWrittenFiles(wanted, proposal.workspace.files);
+  if (!written.ok) return written;
+  const changes = withOwnPlan(proposal, written.result);
   const files = changes.reduce((edited, change) => changedFiles(edited, [change]), proposal.files);
   const after = reopened(proposal, files, proposal.workspace.files);
   return after === undefined
     ? refused(clusterLost)
     : { ok: true, result: { ...after, changes: [...proposal.changes, ...changes] } };
+}
+
+/** An overlay that has its base's plan file gets a changed copy of it, because no edit for one overlay changes a base. */
+export function withOwnPlan({ cluster, plan }: PlannedCluster, changes: readonly FileChange[]): FileChange[] {
+  const borrowed = borrowedPlanPath({ cluster, plan });
+  const last = changes.findLast(({ path }) => path === borrowed);
+  const others = changes.filter(({ path }) => path !== borrowed);
+  return last ? [...others, changeBetween(planPath(cluster.path), '', last.after)] : others;
 }
 
 /**

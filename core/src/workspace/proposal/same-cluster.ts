@@ -2,7 +2,7 @@
 
 import { lineBreakOf } from '../../base/text/edit/edit';
 import type { Cluster } from '../../input/cluster/cluster';
-import { isSameObject } from '../overlays';
+import { isSameObject } from '../kustomize/patches';
 import { changesOf, type Proposal, textIn, withChanges } from './proposal';
 
 /**

@@ -8,6 +8,7 @@ import type { ParsedFile, Place } from '../../base/text/tree/node';
 import { isSql } from '../../base/text/yaml/directives';
 import type { Cluster } from '../../input/cluster/cluster';
 import { isIn } from '../../input/cluster/described-in';
+import { savedPath } from '../../input/cluster/rendered-path';
 import { isPlanName } from '../neighbours';
 import { nameOf, sameFolder } from '../paths';
 import { planPath } from '../plans';
@@ -58,7 +59,7 @@ export function unreadFindings(workspace: Workspace): Finding[] {
       if (!isText(parsed)) return { ...finding, message: reason, at: firstLineOf(parsed) };
       return {
         ...finding,
-        message: message(misnamed, { topology: nameOf(cluster.path) }),
+        message: message(misnamed, { topology: nameOf(savedPath(cluster.path)) }),
         at: firstLineOf(parsed),
       };
     }),
@@ -92,8 +93,9 @@ function topologyFindings(file: AnalysedFile, workspace: Workspace): Finding[] {
 /** Says why a file that is meant as a topology has no cluster, such as the empty file that a failed export leaves. */
 export function lostTopology(
   { path, parsed, read, unreadable }: AnalysedFile,
-  { files }: Workspace,
+  { files, layering }: Workspace,
 ): Message | undefined {
+  if (layering?.parts.has(path)) return undefined;
   if (read.kind !== 'none' || unreadable || !/\.ya?ml$/i.test(path) || isPlanName(path)) return undefined;
   const hasPlan = files.some((file) => file.path === planPath(path) && file.read.kind === 'plan');
   // Other tools have a `topology.yaml` too, which is valid YAML with keys.

@@ -12,16 +12,17 @@ import { asDeployed } from '../../input/cluster/as-running';
 import type { Cluster } from '../../input/cluster/cluster';
 import { baseOf, filesOf, filesWithNodesOf } from '../../input/cluster/described-in';
 import type { InputFileResult } from '../../model/results/results';
-import { filesAbout, supportingFiles } from '../files-about';
+import { filesAbout, overlaySources, supportingFiles } from '../files-about';
 import { savedHistoryOf } from '../growth/saved-history';
 import { kubectlFilesOf } from '../kubectl/choose';
+import { leftOutOf } from '../kustomize/doubts';
+import { basesUnder } from '../kustomize/lineage';
 import { isPlanName } from '../neighbours';
-import { folderOf } from '../paths';
+import { folderOf, sameFolder } from '../paths';
 import { planPath } from '../plans';
 import { clustersBeside } from '../state';
 import { keptHistoryOf } from '../tree/history';
 import { dumpsReach } from '../tree/scopes';
-import { leftOutPatches } from '../unapplied-patches';
 import type { AnalysedFile, Workspace } from '../workspace';
 import type { FileEntry, UnreadFile } from './entry';
 import { brokenList, kubectlFileEntries, openPoints } from './kubectl-lists';
@@ -37,13 +38,13 @@ export const recordOf = rememberedPair((cluster: Cluster, workspace: Workspace):
   const base = baseOf(cluster, clusters);
   const deployed = asDeployed(base ?? cluster);
   const { unknown, ofPlans, ofOutput, kubectlFiles } = sortedFiles(files);
-  const planPaths = [...filesOf(cluster), cluster.base ?? cluster.path].map((path) =>
-    planPath(path).toLowerCase(),
+  const planPaths = [...filesOf(cluster), cluster.base ?? cluster.path, ...borrowedFrom(cluster, files)].map(
+    (path) => planPath(path).toLowerCase(),
   );
   const sources = cluster.kubernetes?.sources;
   const lists = kubectlFiles.length > 0 ? kubectlFilesOf(base ?? cluster, clusters, files) : [];
   return [
-    ...unknown,
+    ...unknown.filter(({ path }) => !workspace.layering?.parts.has(path)),
     ...brokenTopologies(cluster, files),
     ...ofPlans.filter(({ path }) => planPaths.includes(path.toLowerCase())),
     ...ofOutput.filter(({ path }) => isOutputOf(cluster, path, workspace)),
@@ -52,10 +53,20 @@ export const recordOf = rememberedPair((cluster: Cluster, workspace: Workspace):
     ...unfittingLists(deployed, files),
     ...(sources ? openPoints(cluster, plans.get(cluster), sources) : []),
     ...placementEntries(cluster, base, workspace),
-    ...strayEntries(cluster, workspace),
+    ...[
+      cluster,
+      ...basesUnder(cluster, clusters).filter(({ path }) => !sameFolder(path, cluster.path)),
+    ].flatMap((one) => strayEntries(one, workspace)),
     ...savedHistoryOf(cluster, files).entries,
   ];
 });
+
+/** Returns the bases of an overlay, down to the one whose plan file it has. */
+function borrowedFrom({ overlay, path }: Cluster, files: readonly AnalysedFile[]): readonly string[] {
+  const hasPlan = (manifest: string) => files.some((file) => file.path === planPath(manifest));
+  if (overlay === undefined || hasPlan(path)) return [];
+  return overlay.bases.slice(0, overlay.bases.findIndex(hasPlan) + 1);
+}
 
 /** The verdict and the warnings name these errors already, as they name all errors of the cluster's own files. */
 function brokenTopologies(cluster: Cluster, files: readonly AnalysedFile[]): FileEntry[] {
@@ -128,7 +139,9 @@ export function inputFilesOf(cluster: Cluster, workspace: Workspace): Unrendered
   const entries = groupBy(
     [
       ...recordOf(cluster, workspace),
-      ...leftOutPatches(cluster, workspace),
+      ...leftOutOf(cluster, workspace).map(
+        ({ path, reason }): FileEntry => ({ path, reason, use: 'left-out' }),
+      ),
       ...historyEntries(cluster, workspace),
     ],
     ({ path }) => path,
@@ -138,10 +151,13 @@ export function inputFilesOf(cluster: Cluster, workspace: Workspace): Unrendered
       .flat()
       .flatMap((one) => filesAbout(one, workspace)),
     ...supportingFiles(cluster, workspace).map(({ path }) => path),
+    ...overlaySources(cluster, workspace),
     ...(workspace.files.find(({ path }) => path === cluster.path)?.governed ?? []).map(({ by }) => by),
     planPath(cluster.path),
   ]);
-  const sorted = workspace.files.toSorted((one, other) => (one.path < other.path ? -1 : 1));
+  const sorted = workspace.files
+    .filter(({ rendering }) => !rendering)
+    .sort((one, other) => (one.path < other.path ? -1 : 1));
   return sorted.flatMap(({ path, companion, inFolder, pasted, read }) => {
     const found = entries.get(path) ?? [];
     const isUsed = own.has(path) || pasted !== undefined;

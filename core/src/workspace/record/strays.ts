@@ -7,9 +7,10 @@ import { type Message, message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
 import type { Cluster } from '../../input/cluster/cluster';
 import { filesOf } from '../../input/cluster/described-in';
+import { savedPath } from '../../input/cluster/rendered-path';
 import { isPlanName } from '../neighbours';
 import { commonFolder, folderOf, nameOf, sameFolder } from '../paths';
-import { planPath } from '../plans';
+import { borrowedPlanPath, planPath } from '../plans';
 import { type StrayKind, strayKindOf } from '../tree/stray-kinds';
 import type { AnalysedFile, Workspace } from '../workspace';
 import type { FileEntry } from './entry';
@@ -57,7 +58,7 @@ const kindOf = remembered((parsed: AnalysedFile['parsed']) => strayKindOf(parsed
 const straysIn = remembered((files: readonly AnalysedFile[]) => {
   const strays = files.flatMap((file): Stray[] => {
     const { path, parsed, read, unreadable, dump, kubectl, history, pasted, companion, inFolder } = file;
-    if (dump || kubectl || history || pasted || file.foundAs === 'unsearched') return [];
+    if (dump || kubectl || history || pasted || file.rendering || file.foundAs === 'unsearched') return [];
     const kind = unreadable
       ? strayKindOf({ ...parsed, unreadable })
       : isBrokenManifest(file)
@@ -95,7 +96,7 @@ export function hiddenTopology(file: AnalysedFile, { clusters }: Workspace): Mes
 /** Returns the entries of the stray files beside a cluster, and of those that a search did not reach. */
 export function strayEntries(cluster: Cluster, workspace: Workspace): FileEntry[] {
   const { files, plans } = workspace;
-  const topology = cluster.base ?? cluster.path;
+  const topology = savedPath(cluster.base ?? cluster.path);
   const ownPlan = files.find(({ path }) => path === planPath(topology));
   const isEmptyPlan =
     ownPlan &&
@@ -155,11 +156,14 @@ function entriesOf({ file, kind }: Stray, cluster: Cluster, workspace: Workspace
 
 /** A plan file that no topology has may be this cluster's if it is named after it, or if the cluster has none. */
 function planEntries(path: string, cluster: Cluster, { clusters, plans, files }: Workspace): FileEntry[] {
-  const topology = cluster.base ?? cluster.path;
+  const topology = savedPath(cluster.base ?? cluster.path);
   const isTaken = files.some((file) => planPath(file.path).toLowerCase() === path.toLowerCase());
   const stemOf = (one: string) => one.toLowerCase().replace(/(?:[._-]plan|\.ya?ml|\.txt)+$/, '');
-  const namesakes = clusters.filter((one) => stemOf(one.path) === stemOf(path)).map((one) => one.path);
-  const hasOwn = plans.has(cluster) && !plans.get(cluster)?.hasNoFile;
+  const namesakes = clusters
+    .filter((one) => stemOf(savedPath(one.path)) === stemOf(path))
+    .map((one) => savedPath(one.path));
+  const plan = plans.get(cluster);
+  const hasOwn = plan !== undefined && !plan.hasNoFile && !borrowedPlanPath({ cluster, plan });
   const isRival = path.toLowerCase().replace(/yml$/, 'yaml') === planPath(topology).toLowerCase();
   const isOurs = hasOwn ? isRival : namesakes.length === 0 || namesakes.includes(topology);
   if (isTaken || !isOurs) return [];

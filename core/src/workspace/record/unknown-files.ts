@@ -9,7 +9,7 @@ import { isKubectlOutput } from '../../input/import/kubectl/detect';
 import { kubectlErrorIn } from '../../input/import/kubectl/gather';
 import { linesOf } from '../../input/import/terminal/lines';
 import { faultIn } from '../../input/import/terminal/remains';
-import { isKustomization } from '../overlays';
+import { isKustomization } from '../kustomize/build/kustomization';
 import type { AnalysedFile } from '../workspace';
 import { type FileEntry, notUnderstood } from './entry';
 import { withSaveAdvice } from './kubectl-lists';

@@ -2,9 +2,10 @@
 
 import { tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
-import { checkEdits, type FileChange } from '../../base/text/edit/checked-edits';
+import type { FileChange } from '../../base/text/edit/checked-edits';
 import type { Cluster } from '../../input/cluster/cluster';
 import { isStandIn } from '../../input/cluster/stand-ins';
+import { checkedChanges } from '../kustomize/written-changes';
 import { isValidNameFor, type NameUse, namesAround, renameEdit, sameName } from '../names';
 import type { Workspace } from '../workspace';
 import { isAddress, isUseOfMachine, machineEdits } from './machine';
@@ -61,9 +62,9 @@ export function renamingOf(use: NameUse, cluster: Cluster, workspace: Workspace)
       widensLink(cluster, workspace.plans.get(cluster), use.name, name)
     )
       return refused(widenedLink, { name });
-    return checkEdits(
+    return checkedChanges(
       isMachine ? machineEdits(cluster, uses, use.name, name) : uses.flatMap((one) => renameEdit(one, name)),
-      workspace.files.map(({ parsed }) => parsed),
+      workspace.files,
     );
   };
   return { ok: true, result: { uses, isTaken, to } };

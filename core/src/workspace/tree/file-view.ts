@@ -26,6 +26,8 @@ export interface FileView<F extends Located> {
   openBeside?(file: F): readonly string[];
   /** Returns true if the file was found in a folder that the user named, whose subfolders have been read too. */
   isInNamedFolder?(file: F): boolean;
+  /** Returns the files elsewhere whose objects of Flux or Argo CD count, such as those of the editor's workspace. */
+  deliveryFiles?(): readonly F[];
   referencesOf(file: F): References | undefined;
   analysed(file: F): ReadFile | undefined;
   /** Returns a loaded file without parsing it. */
@@ -36,9 +38,9 @@ export interface CandidateFile<F> {
   readonly file: F;
   /**
    * A file is `named` in a text, has a name `implied` by convention, or is only `listed` in a folder. It is `other` if no
-   * reader takes a file of its name, and `unsearched` if it lies beyond the limit of the search. That one is not loaded.
+   * reader takes a file of its name, `layered` if a kustomization lists it, and `unsearched` if it lies beyond the limit of the search. That one is not loaded.
    */
-  readonly link: 'named' | 'implied' | 'listed' | 'other' | 'unsearched';
+  readonly link: 'named' | 'implied' | 'layered' | 'listed' | 'other' | 'unsearched';
 }
 
 /** A file that is analysed with another one, and the fields that its `InputFile` gets. */

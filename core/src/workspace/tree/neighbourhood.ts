@@ -3,9 +3,11 @@
  * and a revision in git differ only in how they reach the files.
  */
 
+import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { isToml } from '../../base/text/toml/toml-file';
 import { earlierListsFolder } from '../../input/import/history/history';
+import { isKubectlName } from '../../input/import/kubectl/file-names';
 import { isFoundList } from '../../input/import/kubectl/found';
 import { baseDirective, type InputFile, type ReadFile } from '../files';
 import {
@@ -18,6 +20,7 @@ import {
   isEarlierListName,
   isPlacement,
   isPlacementName,
+  isPlanName,
   isScenarioName,
   isUnassignedPlacement,
   isWorthReading,
@@ -34,6 +37,7 @@ import { analyseFile } from '../workspace';
 import type { CandidateFile, FileView, Located, NeighbourFile, References } from './file-view';
 import { foundFiles, mayBeRead } from './found-files';
 import { mayMatter } from './harmless-names';
+import { type LayerFiles, layerFilesOf } from './layer-files';
 import { roleInState } from './saved-state';
 import { filesBelow, namesAmong } from './subfolders';
 
@@ -46,6 +50,39 @@ export function namedTopologies<F extends Located>(main: F, view: FileView<F>): 
 
 /** Returns the files to load for `main`. One file may name the next, so ask again after loading them. */
 export function candidatesFor<F extends Located>(main: F, view: FileView<F>): CandidateFile<F>[] {
+  const own = folderCandidates(main, view);
+  const layered = layerFilesOf(main, view);
+  if (layered.searched.length === 0) return own;
+  return distinct(main, [
+    ...[...layered.sources, ...layered.tried].map((file) => ({ file, link: 'layered' }) as const),
+    ...own,
+    ...anchorsOf(main, layered, view).flatMap((anchor) => folderCandidates(anchor, view)),
+    ...layered.searched.map((file) => ({ file, link: 'listed' }) as const),
+  ]);
+}
+
+/** Keeps the first of the candidates with one path. */
+function distinct<C extends CandidateFile<Located>>(main: Located, candidates: readonly C[]): C[] {
+  const byPath = groupBy(candidates, ({ file }) => file.path);
+  return [...byPath].flatMap(([path, [first]]) => (path === main.path ? [] : first));
+}
+
+/** Returns the manifests and the layers of an overlay. Each may have a plan file, policies and saved state beside it. */
+function anchorsOf<F extends Located>(main: F, { sources, layers }: LayerFiles<F>, view: FileView<F>): F[] {
+  const manifests = sources.filter((file) => view.analysed(file)?.read.clusters.length);
+  const [first] = manifests;
+  // In a large tree, most kustomizations are those of other applications.
+  const hasOwnFiles = (layer: F) =>
+    view
+      .namesBeside(layer)
+      .some((name) => name === 'state/' || /plan|\.(?:sql|json)$/i.test(name) || isKubectlName(name));
+  return [...manifests, ...(first ? layers.filter(hasOwnFiles) : [])].filter(
+    ({ path }) => path !== main.path,
+  );
+}
+
+/** Returns the candidates that do not depend on Kustomize. */
+function folderCandidates<F extends Located>(main: F, view: FileView<F>): CandidateFile<F>[] {
   const topologies = namedTopologies(main, view);
   const byPath = new Map<string, CandidateFile<F>>();
   const add = (file: F | undefined, link: CandidateFile<F>['link']) => {
@@ -82,7 +119,7 @@ export function candidatesFor<F extends Located>(main: F, view: FileView<F>): Ca
   }
   const { searched, owner } = clusterAbove(main, view);
   for (const file of searched) add(file, 'listed');
-  for (const { file, link } of owner ? forPlacement(candidatesFor(owner, view)) : []) add(file, link);
+  for (const { file, link } of owner ? forPlacement(folderCandidates(owner, view)) : []) add(file, link);
   return [...byPath.values()];
 }
 
@@ -162,11 +199,59 @@ function asListed(name: string, listing: readonly string[]): string {
 
 /** Returns the candidates that belong to `main`, and those that may belong to it. */
 export function neighbourhoodOf<F extends Located>(main: F, view: FileView<F>): NeighbourFile<F>[] {
-  const candidates = candidatesFor(main, view);
-  const own = ownFiles(main, candidates, view);
+  const layered = layerFilesOf(main, view);
+  if (layered.sources.length === 0) return folderNeighbours(main, view, []);
+  const sources = layered.sources.map((file) => ({ file, link: 'layered', flags: {} }) as const);
+  const neighboursOfAnchor = (anchor: F) =>
+    folderNeighbours(anchor, view, layered.layers.includes(anchor) ? sources : []);
+  return distinct<NeighbourFile<F>>(main, [
+    ...sources,
+    ...layered.unread.map(
+      (file) => ({ file, link: 'unsearched', flags: { foundAs: 'unsearched' } }) as const,
+    ),
+    ...neighboursOfAnchor(main),
+    // These belong to other manifests, so they get no findings of their own.
+    ...anchorsOf(main, layered, view)
+      .flatMap(neighboursOfAnchor)
+      .map((one) =>
+        one.link === 'implied' && !sameFolder(one.file.path, main.path)
+          ? { ...one, link: 'listed' as const }
+          : one,
+      ),
+  ]);
+}
+
+/** Returns the neighbours that do not depend on Kustomize. For a layer, `sources` are the files that it renders. */
+function folderNeighbours<F extends Located>(
+  main: F,
+  view: FileView<F>,
+  sources: readonly NeighbourFile<F>[],
+): NeighbourFile<F>[] {
+  const candidates = folderCandidates(main, view);
+  const own = [
+    ...ownFiles(main, candidates, view),
+    ...sources,
+    ...(sources.length > 0 ? ofOverlay(main, candidates, view) : []),
+  ];
   const ownPaths = new Set(own.map(({ file }) => file.path));
   const others = candidates.filter(({ file }) => !ownPaths.has(file.path));
   return [...own, ...foundFiles(main, own, others, view)];
+}
+
+/** Returns the plan files, rules, policies and lists of kubectl in an overlay's folder, and its policies below that. */
+function ofOverlay<F extends Located>(
+  main: F,
+  candidates: readonly CandidateFile<F>[],
+  view: FileView<F>,
+): NeighbourFile<F>[] {
+  return candidates.flatMap(({ file, link }): NeighbourFile<F>[] => {
+    const analysed = link === 'listed' ? view.analysed(file) : undefined;
+    const isBeside = sameFolder(file.path, main.path);
+    if (analysed && isBeside && isPlanName(file.path)) return [{ file, link: 'implied', flags: {} }];
+    return analysed && (isPlacement(analysed) || (isBeside && isList(analysed.parsed)))
+      ? [{ file, link, flags: {} }]
+      : [];
+  });
 }
 
 /** Returns the candidates that a reader takes. One that is only listed must concern the same cluster. */
@@ -185,7 +270,7 @@ function ownFiles<F extends Located>(
     return linked.map(flagged);
   const { owner } = clusterAbove(main, view);
   const ofOwner = owner
-    ? forPlacement([{ file: owner, link: 'listed' }, ...ownFiles(owner, candidatesFor(owner, view), view)])
+    ? forPlacement([{ file: owner, link: 'listed' }, ...ownFiles(owner, folderCandidates(owner, view), view)])
     : [];
   if (ofOwner.some(({ file }) => file.path === main.path))
     return ofOwner.filter(({ file }) => file.path !== main.path).map((one) => ({ ...flagged(one), ...one }));
@@ -267,15 +352,19 @@ export function withNeighbours(path: string, folder: readonly InputFile[]): Inpu
   const analyses = new Map(files.map(({ path, text }) => [path, analyseFile(path, text)]));
   const neighbours = neighbourhoodOf<Located>(main, {
     locate: (from, name) => ({ path: resolvePath(from.path, name) }),
-    namesBeside: (from) => namesAmong([...analyses.keys()], commonFolder([from.path])),
+    namesBeside: (from) =>
+      namesAmong(
+        folder.map((file) => file.path),
+        commonFolder([from.path]),
+      ),
     referencesOf: (file) => referencesIn(analyses.get(file.path)),
     analysed: (file) => analyses.get(file.path),
-    loaded: () => undefined,
+    loaded: (file) => folder.find((one) => one.path === file.path),
   });
   return [
     main,
-    ...neighbours.flatMap(({ file: { path }, flags: { isAmbiguous } }) =>
-      files
+    ...neighbours.flatMap(({ file: { path }, link, flags: { isAmbiguous, foundAs } }) =>
+      (link === 'layered' ? folder : foundAs ? [] : files)
         .filter((file) => file.path === path)
         .map((file) => ({ ...file, companion: true as const, ...(isAmbiguous && { isAmbiguous }) })),
     ),

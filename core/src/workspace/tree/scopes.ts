@@ -5,6 +5,7 @@
 
 import { remembered } from '../../base/collections/remembered';
 import type { Cluster } from '../../input/cluster/cluster';
+import { overlayKeyOf } from '../../input/cluster/rendered-path';
 import { isTemplateName } from '../../input/formats/sniff';
 import type { ReadFile } from '../files';
 import { folderOf } from '../paths';
@@ -23,6 +24,15 @@ export const scopesOf = remembered((files: readonly ReadFile[]): ((path: string)
     return subfolders.has(folderOf(path)) ? `${folderOf(path)}/` : '';
   };
 });
+
+/** Works like `scopesOf` for manifests. Those that one overlay renders join only one another, and its `parts` join none. */
+export function joinScopesOf(
+  files: readonly ReadFile[],
+  parts?: ReadonlySet<string>,
+): (path: string) => string {
+  const scopeOf = scopesOf(files);
+  return (path) => overlayKeyOf(path) ?? (parts?.has(path) ? path : scopeOf(path));
+}
 
 /** Returns true if a folder of dumps may describe a cluster: the user named it, or it was found in the cluster's scope. */
 export function dumpsReach(folder: string, cluster: Cluster, files: readonly ReadFile[]): boolean {

@@ -11,7 +11,7 @@ import {
   isTemplateName,
   mayBeOurs,
 } from '#core/input';
-import { analyseFile, isKustomizeInput, mayConcernCluster, planPath } from '#core/workspace';
+import { analyseFile, isKustomization, isKustomizeInput, mayConcernCluster, planPath } from '#core/workspace';
 import { decode } from '../../files/decode';
 
 /** The number of bytes that are read from the start of a JSON file. That is enough to recognise PD's placement rules. */
@@ -32,7 +32,7 @@ export async function isCandidateInput(
 ): Promise<boolean | 'other-form'> {
   const name = basename(absolutePath);
   if (/\.toml$/i.test(name)) return mayBeOurs(name, '') || isNamedAfterServer(name);
-  const isYaml = isYamlName(name);
+  const isYaml = isYamlName(name) || isKustomization(name);
   const isInventory = /\.ini$|^(?:hosts|inventory)$/i.test(name);
   if (!isYaml && !isInventory && !isTemplateName(name) && !/\.(?:json|sql)$/i.test(name)) return false;
   // An empty or broken file of this name, or with a plan file, is a failed export, which its owner should hear of.

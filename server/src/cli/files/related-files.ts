@@ -13,6 +13,7 @@ import {
   isDumpName,
   isHistoryName,
   isInState,
+  isKustomizeInput,
   isPlanName,
   isSameName,
   isScenarioName,
@@ -74,7 +75,8 @@ export class RelatedFileLoader implements FileView<Location> {
     const main = { path: source.file.path, absolute: source.absolute };
     // A file with a plan file of its own is a topology, whatever has become of its text.
     const hasPlan = () => this.namesBeside(main).includes(planPath(basename(main.absolute)));
-    if (source.file.state || !(mayBeOurs(main.path, source.file.text) || hasPlan())) return [];
+    const { path: mainPath, text, state } = source.file;
+    if (state || !(mayBeOurs(mainPath, text) || isKustomizeInput(mainPath, text) || hasPlan())) return [];
     if (!(await this.loadCandidates(main))) return [];
     const isScenario = referencesOf(source.file).scenario !== undefined;
     const related: LocatedFile[] = [];
@@ -110,7 +112,7 @@ export class RelatedFileLoader implements FileView<Location> {
       if (this.included.has(absolute)) return false;
       const file = this.files.get(absolute);
       return (
-        link === 'unsearched' || (file && (link === 'named' || link === 'implied' || mayBeNeighbour(file)))
+        link === 'unsearched' || (file && ((link !== 'listed' && link !== 'other') || mayBeNeighbour(file)))
       );
     });
   }

@@ -23,7 +23,7 @@ interface SpanText extends Span {
   readonly text: string;
 }
 
-export interface DetachedFinding extends SpanText, Pick<Finding, 'code' | 'severity'> {
+export interface DetachedFinding extends SpanText, Pick<Finding, 'code' | 'severity' | 'manifest'> {
   readonly related: readonly SpanText[];
   readonly replaces?: readonly (Span & Pick<Finding, 'code'>)[];
   readonly fixes: readonly {
@@ -66,12 +66,13 @@ export function detachedFinding(finding: Finding, analysis: Analysis, language: 
       alsoAt: (fix.alsoAt ?? []).map(spanOf),
     };
   });
-  const { code, severity, related } = finding;
+  const { code, severity, related, manifest } = finding;
   const replaces = finding.replaces?.map((one) => ({ ...spanOf(one.at), code: one.code }));
   return {
     ...worded(finding),
     code,
     severity,
+    manifest,
     related: related.map(worded),
     fixes,
     ...(replaces && { replaces }),
@@ -91,11 +92,12 @@ export function attachedFindings({ findings, texts }: SlowFindings): Finding[] {
     at: placeOf(span),
     message: message(wholeText, { text: span.text }),
   });
-  return findings.map(({ code, severity, related, fixes, replaces, ...span }) => ({
+  return findings.map(({ code, severity, manifest, related, fixes, replaces, ...span }) => ({
     ...worded(span),
     ...(replaces && { replaces: replaces.map((one) => ({ code: one.code, at: placeOf(one) })) }),
     code,
     severity,
+    manifest,
     related: related.map(worded),
     fixes: fixes.map(({ title, safe, edits, alsoAt }) => ({
       title: message(wholeText, { text: title }),

@@ -8,6 +8,7 @@ import { parseFile } from '../../../base/text/parse';
 import type { Edit } from '../../../base/text/tree/node';
 import { absolute } from '../../../base/text/tree/place';
 import { asMap, find, mapAt } from '../../../base/text/tree/walk';
+import { savedPath } from '../../cluster/rendered-path';
 import type { Plan } from './plan';
 
 /** A temporary value that is inserted with a new key. Its position shows where the real value belongs. */
@@ -15,7 +16,7 @@ const placeholder = 'REGIONWISE_VALUE';
 
 /** Returns the path of a topology's plan: `topology.plan.yaml` for `topology.yaml`. */
 export function planPath(topologyPath: string): string {
-  return topologyPath.replace(/(?:\.ya?ml)?$/i, '.plan.yaml');
+  return savedPath(topologyPath).replace(/(?:\.ya?ml)?$/i, '.plan.yaml');
 }
 
 /**

@@ -41,8 +41,6 @@ const ofState = {
   undeployable: tr(
     'The figures below show what the cluster with its {stores} stores would survive if it could be deployed.',
   ),
-  patches: tr('The patches could change any of the figures below.'),
-  kustomize: tr('Render the manifests with their patches, and run Regionwise on the result.'),
   pods: tr(
     'A Pod stays Pending if no Node accepts it. The figures below show what the cluster would survive with all Pods running.',
   ),
@@ -166,7 +164,8 @@ function stateStatements(result: SurviveResult, options: SummaryOptions): Statem
       if (hasUnreadFile(result)) return said('unread', ofState.unread, ofState.saveAgain);
       return status === 'failed' ? said('undeployable', ofState.undeployable) : [];
     case 'patches':
-      return said('patches', ofState.patches, ofState.kustomize);
+      // The verdict has its own reason and advice.
+      return [];
     case 'pods':
       return said('pending', ofState.pods, ofState.findPods, [
         commandForSameCluster(result, options, 'check'),

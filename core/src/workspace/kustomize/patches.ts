@@ -1,23 +1,23 @@
 /** Detects TidbCluster manifests that are patches of another manifest. */
 
-import type { Finding } from '../base/findings/finding';
-import type { ParsedFile } from '../base/text/tree/node';
-import { asMap, asScalar, find, itemsAt } from '../base/text/tree/walk';
-import type { Cluster } from '../input/cluster/cluster';
-import { mayHaveDeliveries } from '../input/formats/gitops';
-import type { ReadFile } from './files';
-import { resolvePath } from './paths';
-import { scopesOf } from './tree/scopes';
+import type { Finding } from '../../base/findings/finding';
+import type { ParsedFile } from '../../base/text/tree/node';
+import { asMap, asScalar, find, itemsAt } from '../../base/text/tree/walk';
+import type { Cluster } from '../../input/cluster/cluster';
+import { overlayKeyOf } from '../../input/cluster/rendered-path';
+import { isArgoOverride, mayHaveDeliveries } from '../../input/formats/gitops';
+import type { ReadFile } from '../files';
+import { resolvePath } from '../paths';
+import { scopesOf } from '../tree/scopes';
+import { isKustomization } from './build/kustomization';
 
-export function isKustomization(path: string): boolean {
-  return /(?:^|\/)kustomization\.ya?ml$/i.test(path);
-}
-
-/** Returns true for a kustomization, and for objects of Flux or Argo CD that change what they deploy. */
+/** Returns true for a kustomization, and for a file with objects of Flux or Argo CD. */
 export function isLayerFile(path: string, text: string): boolean {
   return (
     isKustomization(path) ||
-    (mayHaveDeliveries(text) && /\b(?:patches\w*|components|images|postBuild|templatePatch)["']?:/.test(text))
+    isArgoOverride(path) ||
+    (mayHaveDeliveries(text) &&
+      /\b(?:Kustomization|Application(?:Set)?|postRenderers|kustomize)\b/.test(text))
   );
 }
 
@@ -49,6 +49,7 @@ export function markPatchesAsFragments(
   return clusters.map((cluster) => {
     if (cluster.kubernetes && patches.includes(cluster.path))
       return { ...cluster, fragment: true, isPatch: true };
+    if (overlayKeyOf(cluster.path) !== undefined) return cluster;
     if (!isWholeWith(cluster, 'default') || resources.includes(cluster.path)) return cluster;
     const hasBase = clusters.some(
       (other) =>
@@ -68,7 +69,7 @@ export function isAboutPatchDirective({ at }: Finding): boolean {
 }
 
 /** Returns the files in some lists of a kustomization. An item is a path, or a map with a `path`. */
-export function pathsUnder({ path, documents }: ParsedFile, ...keys: string[]): string[] {
+function pathsUnder({ path, documents }: ParsedFile, ...keys: string[]): string[] {
   return documents
     .flatMap(({ root }) => keys.flatMap((key) => itemsAt(asMap(root), key)))
     .flatMap((item) => asScalar(find(asMap(item), 'path')?.value ?? item)?.text ?? [])
