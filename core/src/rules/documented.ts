@@ -24,6 +24,8 @@ export const acrossFiles: readonly Described[] = [
     title: tr('A file of the cluster that is not used'),
   },
   { code: 'regionwise/base-not-found', severity: 'warning', title: tr('A base topology that is not found') },
+  { code: 'kustomize/build', severity: 'error', title: tr('An overlay that Kustomize cannot build') },
+  { code: 'kustomize/no-target', severity: 'error', title: tr('A patch that matches no object') },
 ];
 
 /** All codes that have a page: those of the rules, and those reported while files are read or compared. */

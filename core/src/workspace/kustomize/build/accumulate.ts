@@ -169,6 +169,7 @@ export function addResource(draft: Draft, part: Part, path: string, at: Place, s
   for (const gap of inner.gaps) draft.gaps.add(gap);
   for (const finding of inner.findings) draft.findings.add(finding);
   draft.isOpen ||= inner.isOpen;
+  draft.areOthersOpen ||= inner.areOthersOpen;
   draft.isCut ||= inner.isCut;
   draft.size += inner.size;
 }

@@ -5,7 +5,16 @@
 
 import type { MapNode, Place, YamlNode } from '../../../base/text/tree/node';
 import { booleanOf } from '../../../base/text/tree/scalar';
-import { asMap, find, firstToken, itemsAt, mapAt, scalarAt, textAt } from '../../../base/text/tree/walk';
+import {
+  asMap,
+  asScalar,
+  find,
+  firstToken,
+  itemsAt,
+  mapAt,
+  scalarAt,
+  textAt,
+} from '../../../base/text/tree/walk';
 import { isTemplate } from '../../../base/text/yaml/templates';
 import { type GitOpsSource, isArgoOverride } from '../../../input/formats/gitops';
 import { nameOf } from '../../paths';
@@ -102,6 +111,8 @@ function deliverByFlux(delivering: Delivering, spec: MapNode | undefined): void 
   else {
     // Flux lists all YAML files, but a folder with a kustomization as a whole.
     const included = new Set<string>();
+    // The tree need not have the files that nothing names.
+    draft.areOthersOpen = true;
     for (const name of filesBelow(delivering)) {
       const folders = [...name.matchAll(/\//g)].map(({ index }) => pathFrom(folder, name.slice(0, index)));
       const inner = folders.find((path) => kustomizationIn(path, draft.tree));
@@ -123,9 +134,11 @@ function deliverByArgo(delivering: Delivering, delivery: GitOpsSource): void {
   const own = kustomizationIn(folder, draft.tree);
   const [edits, directory] = [mapAt(options, 'kustomize'), mapAt(options, 'directory')];
   const isChart = fieldOf(options, 'helm') || (!own && draft.tree.fileAt(pathFrom(folder, 'Chart.yaml')));
+  // Argo CD drops a `directory` that has only defaults.
+  const isPlain =
+    isOn(directory, 'recurse') || ['include', 'exclude'].some((key) => textOf(directory, key) !== '');
   if (isChart) addFiles(delivering, filesBelow(delivering), false);
-  else if (own !== undefined && !directory?.pairs.length)
-    kustomize(delivering, own, edits && argoEdits(edits));
+  else if (own !== undefined && !isPlain) kustomize(delivering, own, edits && argoEdits(edits));
   else {
     if (edits?.pairs.length) failToRead(draft, at, messages.noKustomization, { path: folder || '.' });
     addFiles(delivering, filesBelow(delivering).filter(argoFilter(delivering, directory)), false);
@@ -133,13 +146,7 @@ function deliverByArgo(delivering: Delivering, delivery: GitOpsSource): void {
   const plugin = fieldOf(options, 'plugin');
   if (plugin !== undefined) addGap(draft, plugin.key, 'plugin');
   const generated = find(mapAt(delivery.root, 'spec'), 'templatePatch');
-  // Without these words, the text can only change the Application's metadata and policies.
-  if (
-    generated &&
-    /source|destination|toYaml|toJson|^\s*\{\{-?\s*\./im.test(
-      textAt(mapAt(delivery.root, 'spec'), 'templatePatch') ?? '',
-    )
-  )
+  if (generated && mayChangeSource(asScalar(generated.value)?.text ?? ''))
     addGap(draft, generated.key, 'templatePatch');
   for (const pair of [fieldOf(options, 'kustomize'), fieldOf(options, 'directory')])
     if (pair && asMap(pair.value) === undefined) addGap(draft, pair.key, pair.key.text);
@@ -150,6 +157,12 @@ function deliverByArgo(delivering: Delivering, delivery: GitOpsSource): void {
       ? changed(entry, withNamespace(entry.root, namespace), part)
       : entry,
   );
+}
+
+/** Returns false if a `templatePatch` leaves the source and the destination alone, whatever its placeholders hold. */
+function mayChangeSource(text: string): boolean {
+  const writesKeys = /(?:^|spec:) *\{\{-? *(?![ -]|(?:if|else|end|range|with)\b)/m;
+  return /source|destination|toYaml|toJson/i.test(text) || writesKeys.test(text);
 }
 
 /** Returns the options of an Application's source, after the files in its folder have overridden them. */

@@ -24,8 +24,10 @@ export interface Draft {
   readonly sources: Set<string>;
   readonly gaps: Set<Gap>;
   readonly findings: Set<Finding>;
-  /** True if objects or their parts may be missing, so that a patch which does not fit proves nothing. */
+  /** True after a gap or an unreadable file. A patch that does not fit then proves nothing. */
   isOpen: boolean;
+  /** True if objects that Regionwise does not read may be missing, or have other names. That alone is no gap. */
+  areOthersOpen: boolean;
   /** How many kustomizations have been included, with repeats. It is infinite once the build is refused. */
   size: number;
   /** True if the draft was cut short because of the layers above it, and so holds only for them. */
@@ -44,7 +46,18 @@ export interface Part {
 
 export function newDraft(tree: FileTree): Draft {
   const [sources, gaps, findings] = [new Set<string>(), new Set<Gap>(), new Set<Finding>()];
-  return { tree, entries: [], deleted: [], sources, gaps, findings, isOpen: false, size: 0, isCut: false };
+  return {
+    tree,
+    entries: [],
+    deleted: [],
+    sources,
+    gaps,
+    findings,
+    isOpen: false,
+    areOthersOpen: false,
+    size: 0,
+    isCut: false,
+  };
 }
 
 /** Reports that Kustomize would fail. */

@@ -21,7 +21,10 @@ export function localPath(draft: Draft, name: ScalarNode, { layer }: Part): stri
   return undefined;
 }
 
-const syntaxErrorOf = remembered((parsed: ParsedFile) => syntaxRefusal([{ path: parsed.path, parsed }]));
+/** Returns the message for a file's first syntax error. Its documents may then be incomplete. */
+export const syntaxErrorOf = remembered((parsed: ParsedFile) =>
+  syntaxRefusal([{ path: parsed.path, parsed }]),
+);
 
 /** Returns a file as far as it can be read. Its faults are reported at the place that names it. */
 export function readFile(draft: Draft, path: string, at: Place): ParsedFile | undefined {

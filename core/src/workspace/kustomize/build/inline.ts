@@ -16,9 +16,14 @@ export function isJson(text: string): boolean {
   }
 }
 
-/** Parses the text of a scalar. All places of the result are in the scalar's block, and so move with it. */
-export const parseInline = remembered((scalar: ScalarNode): ParsedFile => {
-  const { block, text } = scalar;
+/**
+ * Parses the text of a scalar, which stands under `key`. All places of the result are in the scalar's block, and so move
+ * with it.
+ */
+export const parseInline = remembered((scalar: ScalarNode, key: string): ParsedFile => {
+  const { block } = scalar;
+  // Kustomize trims the text under this key, so a block of text at its end loses the last line break.
+  const text = key === 'patches' ? scalar.text.trimEnd() : scalar.text;
   const parsed = parseFile(/^\s*[[{]/.test(text) && isJson(text) ? 'patch.json' : 'patch.yaml', text);
   const offsets = scalarOffsets(scalar);
   const placeOf = (place: Place): Place => {
@@ -29,7 +34,11 @@ export const parseInline = remembered((scalar: ScalarNode): ParsedFile => {
   };
   const moved = (node: YamlNode): YamlNode => {
     const place = placeOf(node);
-    if (node.kind === 'scalar') return { ...node, ...place };
+    if (node.kind === 'scalar') {
+      const isCut =
+        /^(?:literal|folded)$/.test(node.style) && absolute(node).to >= text.length && !text.endsWith('\n');
+      return { ...node, ...place, text: isCut ? node.text.replace(/\n$/, '') : node.text };
+    }
     if (node.kind === 'alias') return aliasTo({ ...node, ...place }, node.target && moved(node.target));
     if (node.kind === 'sequence') return { ...node, ...place, items: node.items.map(moved) };
     const pairs = node.pairs.map((pair) => ({

@@ -6,7 +6,7 @@ import { type Message, message, tr } from '../../../base/messages/message';
 import type { MapNode, Place } from '../../../base/text/tree/node';
 import { firstToken, mapAt, scalarAt } from '../../../base/text/tree/walk';
 import { type Draft, identitiesOf } from './draft';
-import { type Identity, identityOf, titleOf } from './identity';
+import { type Identity, identityOf, isRead, titleOf } from './identity';
 import { scalarOf, textOf } from './keys';
 
 const messages = {
@@ -21,6 +21,7 @@ const messages = {
 
 /** Reports a strategic merge patch without a `target`, whose object is missing. */
 export function reportMissingObject(draft: Draft, patch: MapNode): void {
+  if (draft.areOthersOpen && !isRead(patch)) return;
   const wanted = identityOf(patch);
   const { key, advice } = adviceFor(wanted, draft, (identity) => {
     const apiVersion = [identity.group || [], identity.version].flat().join('/');
@@ -35,6 +36,9 @@ export function reportMissingObject(draft: Draft, patch: MapNode): void {
 /** Notes a `target` that selects nothing, which Kustomize accepts. */
 export function reportIdleTarget(draft: Draft, target: MapNode): void {
   const wanted = { kind: textOf(target, 'kind'), name: textOf(target, 'name') };
+  const isForRead = () =>
+    draft.entries.some(({ root }) => isRead(root) && identityOf(root).kind === wanted.kind);
+  if (draft.areOthersOpen && !isForRead()) return;
   const { key, advice } = adviceFor(wanted, draft, (identity) => {
     const differing = (['namespace', 'group', 'version'] as const).find(
       (one) => textOf(target, one) !== '' && textOf(target, one) !== identity[one],
@@ -51,7 +55,7 @@ export function reportIdleTarget(draft: Draft, target: MapNode): void {
 
 /** Reports an item of `replicas` that names no object which Kustomize can scale. */
 export function reportMissingWorkload(draft: Draft, at: Place, name: string): void {
-  report(draft, 'error', at, message(messages.replicas, { name }));
+  if (!draft.areOthersOpen) report(draft, 'error', at, message(messages.replicas, { name }));
 }
 
 function report(

@@ -10,6 +10,7 @@ import {
   itemsAt,
   mapAt,
   resolve,
+  scalarsWhere,
   textAt,
 } from '../../../base/text/tree/walk';
 import { isTemplate } from '../../../base/text/yaml/templates';
@@ -84,6 +85,12 @@ function generate(draft: Draft, part: Part, key: string, kind: string): void {
     ];
     const head = [pair('apiVersion', stringAt(item, 'v1')), pair('kind', stringAt(item, kind))];
     const root = mapOf(item, [...head, pair('metadata', mapOf(item, metadata))]);
+    // TiDB Operator mounts this key as a component's settings.
+    if (
+      kind === 'ConfigMap' &&
+      scalarsWhere(item, ({ text }) => /(?:^|\/)config-file(?:=|$)/.test(text)).length > 0
+    )
+      addKeyGap(draft, fieldOf(part.edits, key));
     if (!['merge', 'replace'].includes(textOf(item, 'behavior'))) {
       draft.entries.push({ isGenerated: true, ...entryOf(root, part) });
       continue;
@@ -109,15 +116,8 @@ export function runLateKeys(draft: Draft, { edits }: Part): void {
   }
   const replacements = listOf(edits, 'replacements').map(asMap);
   if (replacements.some((item) => mayReplace(draft, item))) addKeyGap(draft, fieldOf(edits, 'replacements'));
-  // A replacement may also rename an object of another kind, which a later patch then names.
-  const paths = replacements
-    .flatMap((item) => listOf(item, 'targets'))
-    .flatMap((one) => listOf(asMap(one), 'fieldPaths'));
-  const hasDefaultPath = replacements.some((item) =>
-    listOf(item, 'targets').some((one) => !filled(asMap(one), 'fieldPaths')),
-  );
-  if (hasDefaultPath || paths.some((path) => !/^(?:spec|data|stringData)\./.test(asScalar(path)?.text ?? '')))
-    draft.isOpen = true;
+  // A replacement may rename an object of another kind, which a later patch then names.
+  if (replacements.length > 0) draft.areOthersOpen = true;
   for (const key of ['transformers', 'vars']) addKeyGap(draft, filled(edits, key));
   // The other options only add annotations that say where an object is from.
   if (listOf(edits, 'buildMetadata').some((item) => asScalar(item)?.text === 'managedByLabel'))
@@ -126,21 +126,23 @@ export function runLateKeys(draft: Draft, { edits }: Part): void {
 
 /** Records a gap if an item of `labels` has `fields` that may be those of an object which is read. */
 export function checkLabelFields(draft: Draft, item: MapNode | undefined): void {
-  if (listOf(item, 'fields').some((field) => maySelectKind(draft, asMap(field))))
+  if (listOf(item, 'fields').some((field) => maySelect(draft, asMap(field))))
     addKeyGap(draft, fieldOf(item, 'fields'));
 }
 
 function mayReplace(draft: Draft, item: MapNode | undefined): boolean {
   if (fieldOf(item, 'path') !== undefined) return readEntries(draft).length > 0;
-  return listOf(item, 'targets').some((one) =>
-    maySelectKind(draft, asMap(fieldOf(asMap(one), 'select')?.value)),
-  );
+  return listOf(item, 'targets').some((one) => maySelect(draft, asMap(fieldOf(asMap(one), 'select')?.value)));
 }
 
-/** Returns false if a selector names a kind that none of the objects has which are read. */
-function maySelectKind(draft: Draft, selector: MapNode | undefined): boolean {
-  const matches = patternOf(textOf(selector, 'kind'));
-  return readEntries(draft).some((entry) => identitiesOf(entry).some(({ kind }) => matches(kind) !== false));
+/** Returns false if no object that is read has ever had the kind and the name in a selector. */
+function maySelect(draft: Draft, selector: MapNode | undefined): boolean {
+  const [kind, name] = [patternOf(textOf(selector, 'kind')), patternOf(textOf(selector, 'name'))];
+  return readEntries(draft)
+    .map(identitiesOf)
+    .some(
+      (all) => all.some((one) => kind(one.kind) !== false) && all.some((one) => name(one.name) !== false),
+    );
 }
 
 /** Returns the images that Kustomize rewrites: those of containers and of volumes. Source: Kustomize, `imagetag`. */

@@ -56,7 +56,7 @@ function misuseOf({ key, target }: Patching, documents: readonly YamlNode[]) {
 function matching({ draft, item, key }: Patching, test: (entry: Entry) => Match): Entry[] {
   const matches = draft.entries.map(test);
   const open = draft.entries.filter((_, index) => matches[index] === undefined);
-  if (open.length > 0) draft.isOpen = true;
+  if (open.length > 0) draft.areOthersOpen = true;
   if (open.some(({ root }) => isRead(root))) addGap(draft, firstToken(item), key);
   return draft.entries.filter((_, index) => matches[index]);
 }

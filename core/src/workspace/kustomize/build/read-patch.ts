@@ -5,7 +5,7 @@ import type { MapNode, ParsedFile, SequenceNode, YamlNode } from '../../../base/
 import { asMap, asScalar, asSequence, firstToken, resolve, textAt } from '../../../base/text/tree/walk';
 import { hasTemplateControlFlow, isTemplate } from '../../../base/text/yaml/templates';
 import { type Draft, failToRead, type Part } from './draft';
-import { asObject, documentsOf, localPath, readFile } from './files';
+import { asObject, documentsOf, localPath, readFile, syntaxErrorOf } from './files';
 import { isJson, parseInline } from './inline';
 import { fieldOf } from './keys';
 import { patchFileOf } from './kustomization';
@@ -28,13 +28,13 @@ export function readPatch(draft: Draft, item: YamlNode, key: PatchKey, part: Par
   if (name !== undefined) {
     const path = localPath(draft, name, part);
     const file = path === undefined ? undefined : readFile(draft, path, name);
-    return file && contentOf(draft, file, file.text, name);
+    return file && !syntaxErrorOf(file) ? contentOf(draft, file, file.text, name) : undefined;
   }
   // The older keys of Flux have their patches as YAML, and not as text.
   if (inline?.kind !== 'scalar') return inline && [inline];
   const isGenerated = textAt(part.layer.delivery?.root, 'kind') === 'ApplicationSet';
   if (hasTemplateControlFlow(inline.text) || (isGenerated && isTemplate(inline.text))) return 'template';
-  const parsed = parseInline(inline);
+  const parsed = parseInline(inline, key);
   const error = parsed.problems.map(syntaxFinding).find(({ severity }) => severity === 'error');
   if (error === undefined) return contentOf(draft, parsed, inline.text.trim(), inline);
   // The parser's own message may quote the text, in which secrets are not recognized.

@@ -28,7 +28,7 @@ function isUnknown(draft: Draft, { layer }: Part, { key, value }: Pair, isName =
   const isGenerated = textAt(layer.delivery?.root, 'kind') === 'ApplicationSet';
   if (!(isName || isGenerated) || !isTemplate(`${key.text} ${asScalar(value)?.text}`)) return false;
   if (draft.entries.some(({ root }) => isRead(root))) addGap(draft, key, key.text);
-  draft.isOpen = true;
+  draft.areOthersOpen = true;
   return true;
 }
 
