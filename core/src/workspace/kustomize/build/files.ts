@@ -2,12 +2,13 @@
 
 import { remembered } from '../../../base/collections/remembered';
 import { syntaxRefusal } from '../../../base/findings/broken-text';
+import type { Finding } from '../../../base/findings/finding';
 import type { MapNode, ParsedFile, Place, ScalarNode, YamlNode } from '../../../base/text/tree/node';
 import { asMap, find, firstToken, itemsAt, textAt } from '../../../base/text/tree/walk';
 import { isTemplate } from '../../../base/text/yaml/templates';
 import { addGap, type Draft, type Entry, failToRead, type Part } from './draft';
 import { identityOf } from './identity';
-import { isRemote, pathFrom } from './kustomization';
+import { isKustomization, isRemote, pathFrom } from './kustomization';
 import { messages } from './messages';
 import { isNothing, withStringsIn } from './nodes';
 import { withoutOldBooleans } from './quoting';
@@ -22,9 +23,13 @@ export function localPath(draft: Draft, name: ScalarNode, { layer }: Part): stri
 }
 
 /** Returns the message for a file's first syntax error. Its documents may then be incomplete. */
-export const syntaxErrorOf = remembered((parsed: ParsedFile) =>
-  syntaxRefusal([{ path: parsed.path, parsed }]),
-);
+export const syntaxErrorOf = remembered((file: ParsedFile) => {
+  // In a kustomization, the last of two equal keys wins.
+  const problems = file.problems.filter(
+    ({ code }) => code !== 'yaml/duplicate-key' || !isKustomization(file.path),
+  );
+  return syntaxRefusal([{ path: file.path, parsed: { ...file, problems } }]);
+});
 
 /** Returns a file as far as it can be read. Its faults are reported at the place that names it. */
 export function readFile(draft: Draft, path: string, at: Place): ParsedFile | undefined {
@@ -81,4 +86,9 @@ const decoded = remembered((source: MapNode) => withStringsIn(withoutOldBooleans
 /** Returns the entry for an object that Kustomize has read, with the types that Kustomize gives its values. */
 export function decodedEntryOf(source: MapNode, part: Part): Entry {
   return { ...entryOf(source, part), root: decoded(source) };
+}
+
+/** Returns true for the finding that a listed file or folder is missing. Its argument `path` names that. */
+export function isMissingSource({ message: { template } }: Finding): boolean {
+  return [messages.missing, messages.noKustomization].some(({ en }) => en === template.en);
 }

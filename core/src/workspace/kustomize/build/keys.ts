@@ -5,6 +5,7 @@
 
 import { nearest } from '../../../base/findings/nearest';
 import type { MapNode, Pair, ScalarNode, YamlNode } from '../../../base/text/tree/node';
+import { readBoolean } from '../../../base/text/tree/scalar';
 import { asScalar, asSequence, entries, find, resolve } from '../../../base/text/tree/walk';
 import { type Fault, messages } from './messages';
 import { isNothing, isString } from './nodes';
@@ -32,14 +33,14 @@ export function listOf(map: MapNode | undefined, key: string): readonly YamlNode
 }
 
 /** What a value must be. `texts` is a map of strings, a list has the shape of its items, and `any` is not checked. */
-type Shape = 'any' | 'text' | 'texts' | [Shape] | { readonly [key: string]: Shape };
+type Shape = 'any' | 'flag' | 'text' | 'texts' | [Shape] | { readonly [key: string]: Shape };
 
 const having = (shape: Shape, keys: string) => Object.fromEntries(keys.split(' ').map((key) => [key, shape]));
 
 const patch: Shape = {
   ...having('text', 'path patch'),
   target: having('text', 'group version kind name namespace labelSelector annotationSelector'),
-  options: 'any',
+  options: having('flag', 'allowNameChange allowKindChange'),
 };
 
 const kustomization: Shape = {
@@ -55,7 +56,8 @@ const kustomization: Shape = {
   labels: [
     {
       pairs: 'texts',
-      ...having('any', 'includeSelectors includeTemplates includeVolumeClaimTemplates fields'),
+      fields: 'any',
+      ...having('flag', 'includeSelectors includeTemplates includeVolumeClaimTemplates'),
     },
   ],
 };
@@ -80,6 +82,8 @@ function faultsIn(node: YamlNode | undefined, shape: Shape, key: string): Fault[
     { at: value, template: messages.types[kind], args: { key } },
   ];
   if (shape === 'text') return value.kind === 'scalar' && isString(value) ? [] : wrong('text');
+  if (shape === 'flag')
+    return value.kind === 'scalar' && readBoolean(value, 'kubernetes').ok ? [] : wrong('flag');
   if (Array.isArray(shape))
     return value.kind === 'sequence'
       ? value.items.flatMap((item) => faultsIn(item, shape[0], key))

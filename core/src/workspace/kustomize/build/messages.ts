@@ -30,6 +30,9 @@ export const messages = {
     text: tr(
       'Kustomize needs a string under `{key}`, and fails. Write one, in quotes if it looks like a number or a boolean.',
     ),
+    flag: tr(
+      'Kustomize needs `true` or `false` under `{key}`, and fails. Write one of them, without quotes.',
+    ),
     list: tr('Kustomize needs a list under `{key}`, and fails. Start each item with `-`.'),
     map: tr('Kustomize needs keys with values under `{key}`, and fails. Write them as `KEY: VALUE`.'),
   },
@@ -50,6 +53,9 @@ export const messages = {
   noObject: tr('Kustomize fails on an object without `kind` and `metadata.name`. Give it both.'),
   noPatch: tr(
     'Kustomize fails on this patch. Give it `kind` and `metadata.name`, or write a list of JSON operations.',
+  ),
+  emptyPatch: tr(
+    'Kustomize fails if all patches under `{key}` are empty. Write this patch, or remove the entry.',
   ),
   pathOrPatch: tr('Kustomize fails unless a patch has either `path` or `patch`. Write exactly one of them.'),
   needsTarget: tr(

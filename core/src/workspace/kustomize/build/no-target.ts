@@ -15,6 +15,9 @@ const messages = {
   replicas: tr(
     '`replicas` finds no Deployment or StatefulSet named {name}, so Kustomize fails. Use a patch for the replicas of any other kind.',
   ),
+  generator: tr(
+    'This generator changes {object}, which is not among the resources, so Kustomize fails. Correct its name and namespace, or remove `behavior`.',
+  ),
   other: tr('Did you mean `{key}: {value}`?'),
   none: tr('Correct it, or remove the patch.'),
 };
@@ -56,6 +59,12 @@ export function reportIdleTarget(draft: Draft, target: MapNode): void {
 /** Reports an item of `replicas` that names no object which Kustomize can scale. */
 export function reportMissingWorkload(draft: Draft, at: Place, name: string): void {
   if (!draft.areOthersOpen) report(draft, 'error', at, message(messages.replicas, { name }));
+}
+
+/** Reports a generator that merges into a missing object, or replaces one. */
+export function reportMissingOriginal(draft: Draft, at: Place, generated: MapNode): void {
+  if (!draft.areOthersOpen)
+    report(draft, 'error', at, message(messages.generator, { object: titleOf(generated) }));
 }
 
 function report(

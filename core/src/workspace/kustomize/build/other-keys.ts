@@ -18,7 +18,7 @@ import { addGap, type Draft, type Entry, identitiesOf, type Part } from './draft
 import { entryOf } from './files';
 import { identityOf, isRead } from './identity';
 import { fieldOf, listOf, scalarOf, textOf } from './keys';
-import { reportMissingWorkload } from './no-target';
+import { reportMissingOriginal, reportMissingWorkload } from './no-target';
 import { mapOf, pairOf, stringAt } from './nodes';
 import { patternOf } from './select';
 
@@ -97,6 +97,8 @@ function generate(draft: Draft, part: Part, key: string, kind: string): void {
     }
     const isOverwritten = (entry: Entry) =>
       identitiesOf(entry).some((one) => one.key === identityOf(root).key);
+    if (!draft.entries.some(isOverwritten))
+      reportMissingOriginal(draft, scalarOf(item, 'name') ?? item, root);
     if (readEntries(draft).some(isOverwritten)) addKeyGap(draft, fieldOf(part.edits, key));
   }
 }

@@ -27,7 +27,9 @@ interface Patching {
 
 /** Applies the patches that a part has under one key, in their order. */
 export function applyPatches(draft: Draft, part: Part, key: PatchKey): void {
-  for (const item of listOf(part.edits, key)) {
+  const items = listOf(part.edits, key);
+  let emptyCount = 0;
+  for (const item of items) {
     const target = key === 'patchesStrategicMerge' ? undefined : asMap(fieldOf(asMap(item), 'target')?.value);
     const patching = { draft, part, key, item, target };
     const content = readPatch(draft, item, key, part);
@@ -37,6 +39,8 @@ export function applyPatches(draft: Draft, part: Part, key: PatchKey): void {
       matching(patching, (entry) => (selects?.(entry) === false ? false : undefined));
       continue;
     }
+    if (key === 'patchesStrategicMerge' && content.length === 0 && ++emptyCount === items.length)
+      fail(draft, item, messages.emptyPatch, { key });
     const misuse = misuseOf(patching, content);
     if (misuse !== undefined) fail(draft, firstToken(item), misuse, { key });
     else for (const root of content) applyDocument(patching, root);

@@ -299,6 +299,23 @@ describe('the findings of a build', () => {
       }),
       undefined,
     ],
+    [
+      'a generator that merges into nothing',
+      overlay('configMapGenerator: [{name: a, behavior: merge}]'),
+      /^error kustomize\/no-target \S+ a: /,
+    ],
+    ['a repeated key', overlay('namespace: a\nnamespace: b'), undefined],
+    ['an empty patch', patchFile(''), undefined],
+    [
+      'only empty patches under the older key',
+      overlay('patchesStrategicMerge: [a.yaml]', { 'prod/a.yaml': '' }),
+      /are empty/,
+    ],
+    [
+      'a misspelt option',
+      overlay(`${merging('{}')}\n  options: {allowNameChang: true}`),
+      /`allowNameChange`/,
+    ],
     ['a file outside the folder', overlay('bases: [../web.yaml]', { 'web.yaml': web }), undefined],
     [
       'a missing patch',
