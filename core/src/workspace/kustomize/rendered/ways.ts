@@ -1,7 +1,7 @@
 /** Lists the ways in which a layer's own files could give an object another value, from the most natural to the last resort. */
 
 import type { SequenceNode, YamlNode } from '../../../base/text/tree/node';
-import { asSequence, find } from '../../../base/text/tree/walk';
+import { asMap, asSequence, entries, find } from '../../../base/text/tree/walk';
 import type { AppliedPatch, BuiltObject } from '../build/types';
 import { type Difference, unlessNull } from './differences';
 import { type Draft, withChangedNode } from './draft';
@@ -27,7 +27,8 @@ export function* waysToChange(
     dotted === 'metadata.name' && difference.value?.kind === 'scalar' ? difference.value : undefined;
   const value = newName ? stringNode(withoutAffixes(newName.text, draft.layer)) : difference.value;
   // In a merge patch, these keys select the object. They cannot change it.
-  const canMerge = !/^(?:apiVersion|kind|metadata\.name(?:space)?)$/.test(dotted);
+  const selects = /^(?:apiVersion|kind|metadata\.name(?:space)?)$/.test(dotted);
+  const canMerge = !selects && !emptiesCommentedMap(object, difference);
   const patches = ownedPatches(draft, object, objects).filter(({ root }) => canMerge || root.kind !== 'map');
   const changed = (node: YamlNode, at: readonly Step[], to: YamlNode | undefined) =>
     withChangedNode(draft, node, (current) => withValue(current, at, to));
@@ -70,6 +71,19 @@ export function* waysToDelete(draft: Draft, object: BuiltObject): Ways {
     const patch = withValue(emptyPatch(object.root, name), ['$patch'], stringNode('delete'));
     yield withMergePatch(draft, patch, 'delete');
   }
+}
+
+/**
+ * Returns whether a map loses its last key, and has a comment after its own key. Kustomize 5.8 fails with "could not find
+ * expected ':'" if a merge patch does that.
+ */
+function emptiesCommentedMap({ root, source, patches }: BuiltObject, { path, value }: Difference): boolean {
+  const parent = path.slice(0, -1);
+  if (value !== undefined || entries(asMap(follow(root, parent)?.value)).length > 1) return false;
+  return [source, ...patches.map((patch) => patch.root)].some((written) => {
+    const key = follow(written, parent)?.pair?.key;
+    return key !== undefined && /^:[ \t]+#/.test(key.block.text.slice(key.to));
+  });
 }
 
 /** Returns a path with the positions that its items have in a tree, or undefined if the tree lacks one of them. */
