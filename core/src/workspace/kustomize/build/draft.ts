@@ -13,6 +13,8 @@ export interface Entry extends BuiltObject {
   readonly former: readonly Identity[];
   /** The result of the last JSON patch. */
   readonly rewritten?: MapNode;
+  /** The keys of the labels whose value is also that of the selector. See `shared-labels.ts`. */
+  readonly sharedLabels?: readonly string[];
   /** True for the result of a generator, of which only the metadata is known. */
   readonly isGenerated?: true;
 }

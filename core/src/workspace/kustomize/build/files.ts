@@ -23,13 +23,10 @@ export function localPath(draft: Draft, name: ScalarNode, { layer }: Part): stri
 }
 
 /** Returns the message for a file's first syntax error. Its documents may then be incomplete. */
-export const syntaxErrorOf = remembered((file: ParsedFile) => {
+export const syntaxErrorOf = remembered((parsed: ParsedFile) =>
   // In a kustomization, the last of two equal keys wins.
-  const problems = file.problems.filter(
-    ({ code }) => code !== 'yaml/duplicate-key' || !isKustomization(file.path),
-  );
-  return syntaxRefusal([{ path: file.path, parsed: { ...file, problems } }]);
-});
+  syntaxRefusal([{ path: parsed.path, parsed }], isKustomization(parsed.path) ? ['yaml/duplicate-key'] : []),
+);
 
 /** Returns a file as far as it can be read. Its faults are reported at the place that names it. */
 export function readFile(draft: Draft, path: string, at: Place): ParsedFile | undefined {

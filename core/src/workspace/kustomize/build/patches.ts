@@ -14,6 +14,7 @@ import { mapOf, withMapAt, withPair, withStringsIn } from './nodes';
 import { withoutOldBooleans } from './quoting';
 import { type PatchKey, readPatch } from './read-patch';
 import { type Match, selectorOf } from './select';
+import { selectorPath, withSharedLabels } from './shared-labels';
 import { discards, mergeMaps } from './strategic-merge';
 
 /** An item of a list of patches, while it is applied. */
@@ -105,9 +106,14 @@ function applyDocument(patching: Patching, root: MapNode | SequenceNode): void {
     const faults: Fault[] = [];
     const result =
       root.kind === 'map' ? merged(patching, entry, root, faults) : operated(patching, entry, root, faults);
-    // The lists of other kinds may merge by key, so their content is not known.
-    if (faults[0] && isRead(old.root) && !old.isGenerated && !draft.isOpen)
-      fail(draft, faults[0].at, faults[0].template, { object: titleOf(old.root), ...faults[0].args });
+    // The lists of other kinds may merge by key, so only their labels and annotations are known.
+    const fault = faults.find(
+      ({ args }) =>
+        isRead(old.root) ||
+        (!draft.areOthersOpen && /^\/metadata\/(?:labels|annotations)/.test(`${args?.path}`)),
+    );
+    if (fault && !old.isGenerated && !draft.isOpen)
+      fail(draft, fault.at, fault.template, { object: titleOf(old.root), ...fault.args });
     if (result === undefined)
       draft.deleted.push({ ...entry, changedBy: [...entry.changedBy, ...part.changers] });
     return result ?? [];
@@ -144,8 +150,10 @@ function merged(
     metadata,
   );
   // Kustomize keeps the former identities in annotations.
-  const forgets = discards(patch, 'metadata') || discards(mapAt(patch, 'metadata'), 'annotations');
-  return changed(forgets ? { ...entry, former: [] } : entry, withStringsIn(root, 'annotations'), part);
+  const forgets = discards(patch, 'metadata', 'annotations');
+  const unshares = discards(patch, 'metadata', 'labels') || discards(patch, ...selectorPath);
+  const kept = { ...entry, ...(forgets && { former: [] }), ...(unshares && { sharedLabels: [] }) };
+  return withSharedLabels(changed(kept, withStringsIn(root, 'annotations'), part), entry.root);
 }
 
 /** Applies the operations of a JSON patch. One that fails is skipped. */
@@ -169,7 +177,7 @@ function operated({ part, key }: Patching, old: Entry, operations: SequenceNode,
   }
   const root = result === start ? entry.root : withStringsIn(result, 'annotations');
   const { kind, name } = identityOf(root);
-  if (kind !== '' && name !== '') return changed({ ...entry, rewritten: root }, root, part);
+  if (kind !== '' && name !== '') return changed({ ...entry, rewritten: root, sharedLabels: [] }, root, part);
   faults.push({ at: firstToken(operations.items[0] ?? operations), template: messages.noObject });
   return entry;
 }

@@ -49,11 +49,18 @@ export function isRewritten(scalar: ScalarNode, rewritten: MapNode | undefined):
 /** Returns the value that a strategic merge patch leaves in the place of `old`. */
 export function mergedScalar(old: ScalarNode, patch: ScalarNode, rewritten: MapNode | undefined): ScalarNode {
   // After a JSON patch, only the strings that need quotes have them.
-  const isQuoted = isRewritten(old, rewritten)
-    ? isString(old) && (stringAt(old, old.text).style !== 'plain' || old.text.includes('\n'))
-    : quotesOf(old);
+  const isQuoted = isRewritten(old, rewritten) ? needsQuotes(old) || old.text.includes('\n') : quotesOf(old);
   if (isQuoted === quotesOf(patch) || (!isQuoted && !isString(patch))) return patch;
   return withQuotes(patch, isQuoted);
+}
+
+/** Returns a value that a merge passes without a change. A string that looks like another type gets quotes then. */
+export function passedScalar(scalar: ScalarNode): ScalarNode {
+  return hasQuotes.get(scalar) === false && needsQuotes(scalar) ? withQuotes(scalar, true) : scalar;
+}
+
+function needsQuotes(scalar: ScalarNode): boolean {
+  return isString(scalar) && stringAt(scalar, scalar.text).style !== 'plain';
 }
 
 function quotesOf(scalar: ScalarNode): boolean {

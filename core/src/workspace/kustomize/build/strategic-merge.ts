@@ -4,10 +4,10 @@
  */
 
 import type { MapNode, Pair, YamlNode } from '../../../base/text/tree/node';
-import { entries, find, resolve, scalarAt } from '../../../base/text/tree/walk';
+import { asMap, entries, find, mapAt, resolve, scalarAt } from '../../../base/text/tree/walk';
 import { type Fault, messages } from './messages';
 import { isNothing, mapOf, mapPairs, withPair, withValue } from './nodes';
-import { isRewritten, mergedScalar } from './quoting';
+import { isRewritten, mergedScalar, passedScalar } from './quoting';
 
 /** The state of one merge. */
 export interface Merge {
@@ -33,7 +33,7 @@ export function mergeMaps(old: MapNode | undefined, patch: MapNode, merge: Merge
   const pairs = [
     ...[...known].map(([key, pair]) => {
       const change = patched.get(key);
-      return change ? mergePair(pair, change, merge) : withoutEmptyKeys(pair, merge);
+      return change ? mergePair(pair, change, merge) : passedPair(pair, merge);
     }),
     ...[...patched].map(([key, pair]) => (known.has(key) ? undefined : mergePair(undefined, pair, merge))),
   ];
@@ -68,22 +68,24 @@ function mergePair(old: Pair | undefined, patch: Pair, merge: Merge): Pair | und
   return value && withValue(patch, value);
 }
 
-/** Drops the keys that have nothing after their colon, as every merge does, also where the patch does not reach. */
-function withoutEmptyKeys(pair: Pair, merge: Merge): Pair | undefined {
+/** Returns a pair that the patch does not mention. Every merge drops the keys that have nothing after their colon. */
+function passedPair(pair: Pair, merge: Merge): Pair | undefined {
   const value = resolve(pair.value);
   if (value?.kind === 'map')
     return withValue(
       pair,
-      mapPairs(value, (inner) => withoutEmptyKeys(inner, merge)),
+      mapPairs(value, (inner) => passedPair(inner, merge)),
     );
   const isEmpty = value === undefined || (value.kind === 'scalar' && value.text === '' && isNothing(value));
-  return isEmpty && !isRewritten(pair.key, merge.rewritten) ? undefined : pair;
+  if (isEmpty) return isRewritten(pair.key, merge.rewritten) ? pair : undefined;
+  return value.kind === 'scalar' ? withValue(pair, passedScalar(value)) : pair;
 }
 
-/** Returns whether a patch replaces or removes the whole map at a key. */
-export function discards(patch: MapNode | undefined, key: string): boolean {
-  const pair = find(patch, key);
-  const value = resolve(pair?.value);
-  const directive = value?.kind === 'map' ? scalarAt(value, '$patch')?.text : undefined;
-  return pair !== undefined && (isNothing(value) || directive === 'replace' || directive === 'delete');
+/** Returns whether a patch replaces or removes the whole map at a path of keys, or a map above it. */
+export function discards(patch: MapNode, ...path: readonly string[]): boolean {
+  return path.some((key, index) => {
+    const pair = find(mapAt(patch, ...path.slice(0, index)), key);
+    const directive = scalarAt(asMap(pair?.value), '$patch')?.text;
+    return pair !== undefined && (isNothing(pair.value) || directive === 'replace' || directive === 'delete');
+  });
 }

@@ -9,6 +9,7 @@ import { isTemplate } from '../../../base/text/yaml/templates';
 import { addGap, changed, type Draft, dropDuplicates, type Part, remembering } from './draft';
 import { identityOf, isRead, noNamespace } from './identity';
 import { isNothing, isString, pairOf, stringAt, withMapAt, withPair } from './nodes';
+import { selectorPath, sharing, withSharedLabels } from './shared-labels';
 
 /** Sets a key to the string in a pair of a kustomization. A map that already has that string stays as it is. */
 function withString(map: MapNode, key: string, { key: at, value }: Pair): MapNode {
@@ -87,10 +88,8 @@ export function addMetadata(
       owner.key,
     );
     const hasSelector = field === 'selectors' && group === 'policy' && kind === 'PodDisruptionBudget';
-    return changed(
-      entry,
-      hasSelector ? withMapAt(root, ['spec', 'selector', 'matchLabels'], added) : root,
-      part,
-    );
+    if (!hasSelector) return withSharedLabels(changed(entry, root, part), entry.root);
+    const keys = pairs.map(({ key }) => key.text);
+    return changed(sharing(entry, keys), withMapAt(root, selectorPath, added), part);
   });
 }

@@ -91,6 +91,24 @@ describe('the values that an overlay builds', () => {
     it(title, () => assert.deepEqual(valueAt(built(overlay(keys), 'prod'), path), expected));
 });
 
+describe('the selector of a PodDisruptionBudget', () => {
+  const rows: [string, string, unknown][] = [
+    ['commonLabels: {env: a}', '', { env: 'a' }],
+    ['labels: [{pairs: {env: a}}]', '', {}],
+    ['commonLabels: {env: a}', 'labels: [{pairs: {env: b}}]', { env: 'b' }],
+  ];
+  for (const [inner, outer, expected] of rows) {
+    it(`is ${JSON.stringify(expected)} after ${inner} ${outer}`, () => {
+      const files = overlay(outer, {
+        'base/kustomization.yaml': `resources: [db.yaml]\n${inner}`,
+        'base/db.yaml':
+          '{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: db}, spec: {selector: {matchLabels: {}}}}',
+      });
+      assert.deepEqual(valueAt(built(files, 'prod'), 'spec.selector.matchLabels'), expected);
+    });
+  }
+});
+
 describe('the places of what an overlay builds', () => {
   const patch = `apiVersion: pingcap.com/v1alpha1\nkind: TidbCluster\nmetadata:\n  name: db\nspec:\n  tikv:\n    replicas: 5\n    config: |\n      a = 1\n`;
   const inFile = overlay('patches: [{path: tikv.yaml}]', { 'prod/tikv.yaml': patch });

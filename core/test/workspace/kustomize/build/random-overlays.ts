@@ -252,7 +252,8 @@ class Drawing {
   }
 
   private edits(folder: string): Data {
-    const pairs = () => this.pick([{ env: 'prod' }, { tier: 'gold', team: '7' }, { app: 'db' }]);
+    const pairs = () =>
+      this.pick([{ env: this.pick(['prod', 'test']) }, { tier: 'gold', team: '7' }, { app: 'db' }]);
     const renamed = (key: string, affix: string, rename: (name: string) => string) => {
       for (const { kind, names } of this.known)
         if (kind !== 'Namespace') names.push(rename(names.at(-1) ?? ''));

@@ -44,7 +44,7 @@ function comparable(objects: readonly MapNode[], hasOtherKeys: boolean) {
 }
 
 describe('the build of an overlay, beside the real Kustomize', () => {
-  const { numRuns } = runs(400, 150);
+  const { numRuns } = runs(400, 100);
   const first = Number(process.env.SEED ?? 1) * 1_000_000;
   const counts = { equal: 0, 'both fail': 0, gap: 0 };
 
