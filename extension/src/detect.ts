@@ -34,6 +34,19 @@ const tiupKey = new RegExp(
 const operatorKey =
   /^[ \t-]*["']?(?:kind["']?[ \t]*:[ \t]*["']?TidbCluster\b|apiVersion["']?[ \t]*:[ \t]*["']?core\.pingcap\.com\/)/m;
 
+/** Matches the name of a kustomization. Its text need not mention the cluster, so only the server can tell whose it is. */
+export const kustomizationName = /(?:^|\/)kustomization\.ya?ml$/;
+
+/** Returns true for a file with objects of Flux or Argo CD that may deploy a cluster. */
+function isClusterDelivery(text: string): boolean {
+  return /kustomize\.toolkit\.fluxcd\.io\/|argoproj\.io\//.test(text) && /tidb|tikv|pingcap/i.test(text);
+}
+
+/** Returns true for a JSON patch of a cluster's component. */
+function isJsonPatch(text: string): boolean {
+  return /\bpath["']?: {0,9}["']?\/spec\/(?:pd|ti(?:kv|db|flash|cdc|proxy)|version)\b/.test(text);
+}
+
 /** Matches the names of plans and scenarios. They are recognised by name, because they start out empty. */
 const planOrScenarioName = /\.(plan|scenario)\.ya?ml$/i;
 
@@ -55,7 +68,7 @@ export const ruleScanLength = 16_384;
 const policyWords = /\b(?:placement\s+policy|set\s+tiflash\s+replica)\b|\bglobal[\s.`]+ti(?:db|kv|flash)_/i;
 
 export type Detected =
-  'empty' | 'tiup' | 'operator' | 'plan' | 'scenario' | 'rules' | 'policies' | 'config' | 'none';
+  'empty' | 'tiup' | 'operator' | 'overlay' | 'plan' | 'scenario' | 'rules' | 'policies' | 'config' | 'none';
 
 /** Guesses by its name whether a TOML file configures a server, as `tikv.toml` does. */
 export function detectServerConfig(path: string): Detected {
@@ -68,6 +81,7 @@ export function detect(text: string, path = ''): Detected {
   if (kindByName !== undefined) return kindByName === 'plan' ? 'plan' : 'scenario';
   if (tiupKey.test(text)) return 'tiup';
   if (operatorKey.test(text)) return 'operator';
+  if (kustomizationName.test(path) || isClusterDelivery(text) || isJsonPatch(text)) return 'overlay';
   return emptyText.test(text) && !hiddenPath.test(path) ? 'empty' : 'none';
 }
 
@@ -80,13 +94,15 @@ const misspeltSection = /^(?:pd|ti[a-z]{1,7})[\w -]{0,12}:[ \t]*(?:#[^\n]*)?\s{1
  */
 export function mayHoldCluster(text: string, path: string): boolean {
   const kind = detect(text, path);
-  if (kind === 'tiup' || kind === 'operator') return true;
+  // The server names the kustomizations of each manifest, so those of other applications are never asked about.
+  if (kind === 'tiup' || kind === 'operator' || isClusterDelivery(text)) return true;
   return /(?:^|\/)topology\.ya?ml$/.test(path) || (kind === 'none' && misspeltSection.test(text));
 }
 
-/** Returns `rules` if a JSON text looks like placement rules, and otherwise `none`. */
+/** Guesses whether a JSON text has placement rules, or is a patch of a cluster. */
 export function detectRules(text: string): Detected {
-  return ruleWords.test(text.slice(0, ruleScanLength)) ? 'rules' : 'none';
+  const head = text.slice(0, ruleScanLength);
+  return ruleWords.test(head) ? 'rules' : isJsonPatch(head) ? 'overlay' : 'none';
 }
 
 /** Returns `policies` if a SQL text has placement policies, TiFlash replicas or global variables of TiDB, and otherwise `none`. */

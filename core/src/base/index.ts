@@ -10,6 +10,7 @@ export { sum } from './collections/sum';
 export { forwardingEdit } from './facts/forwarding';
 export { databaseRoles } from './facts/hardware';
 export type { Role } from './facts/roles';
+export { roleName } from './facts/roles';
 export { newestLts, parseVersion } from './facts/versions';
 export { firstSyntaxError, isEmptyYaml, syntaxRefusal } from './findings/broken-text';
 export type { Described } from './findings/described';

@@ -12,6 +12,13 @@ export {
 } from './completion/whole-topologies';
 export { configParagraphs } from './context/config-text';
 export { contextAt, looksLikeNewTopology } from './context/context-at';
+export {
+  clustersDescribedIn,
+  judgedClusters,
+  layerKeyIn,
+  overlaysUsing,
+  placeIn,
+} from './context/in-file';
 export { fieldsNamed, type OtherKey, otherKeyParagraphs, variableNamed } from './context/other-keys';
 export { shareHints } from './hints/shares';
 export { hoverContextAt } from './hover/context';

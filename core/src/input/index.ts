@@ -7,10 +7,12 @@ export type { Cluster, DocumentKind, FileSection, Instance, Replication } from '
 export { clusterId } from './cluster/cluster-id';
 export { filesOf, isDescribedIn, isIn } from './cluster/described-in';
 export { isMachineLevel, rankOf } from './cluster/level-names';
+export { savedPath, writtenPath } from './cluster/rendered-path';
 export type { Sourced, ValueOrigin } from './cluster/source';
 export { standInsOf } from './cluster/stand-ins';
 export { type NamedSetting, settingsNamed, similarSetting } from './config/find-key';
 export { configHelp } from './config/help';
+export { mayHaveDeliveries } from './formats/gitops';
 export { findPath } from './formats/keys';
 export { withUnnamedZones } from './formats/operator/domains';
 export { withMonitorPods } from './formats/operator/monitors';

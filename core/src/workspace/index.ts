@@ -3,9 +3,11 @@
 export { isKubectlName } from '../input/import/kubectl/file-names';
 export { isFoundList } from '../input/import/kubectl/found';
 export type { Governed, InputFile } from './files';
-export { filesAbout } from './files-about';
+export { filesAbout, overlaySources } from './files-about';
 export { withScenarioInstances } from './joining';
+export { isMissingSource } from './kustomize/build/files';
 export { isKustomization } from './kustomize/build/kustomization';
+export { overlayNotes, overlayProblemOf } from './kustomize/doubts';
 export { overlaysOf } from './kustomize/lineage';
 export { isKustomizeInput, isLayerFile } from './kustomize/patches';
 export { kindOf, writtenPlaces } from './kustomize/rendered-files';
@@ -27,9 +29,9 @@ export {
 } from './neighbours';
 export { isAnswerable, openIn, runningOf } from './open';
 export { isSameName, nameOf, relativePath, resolvePath, sameFolder, withSlashes } from './paths';
-export { planPath } from './plans';
+export { borrowedPlanPath, planPath } from './plans';
 export type { OpenedCluster } from './proposal/proposal';
-export { differenceIn, type Proposal, proposalOf } from './proposal/proposal';
+export { differenceIn, type Proposal, proposalOf, withOwnPlan } from './proposal/proposal';
 export { unreadHeadlines } from './record/entry';
 export { ignoredValues } from './record/plan-values';
 export { blockingUnreadFile, unreadFiles } from './record/record';
@@ -39,6 +41,7 @@ export type { FileView, NeighbourFile } from './tree/file-view';
 export { mayBeNeighbour } from './tree/found-files';
 export {
   candidatesFor,
+  layeredCandidates,
   namedTopologies,
   neighbourhoodOf,
   referencesIn,

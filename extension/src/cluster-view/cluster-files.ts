@@ -17,6 +17,7 @@ import {
 } from '../../../server/src/protocol/clusters';
 import { settingsSection } from '../../../server/src/protocol/requests';
 import type { ServerConnection } from '../client';
+import { kustomizationName } from '../detect';
 import { inputFiles, isNear, isSupportedDocument } from '../documents';
 import type { Outcomes } from '../outcomes';
 import { looksLikeTopology, topologyFiles, withTopologiesOf } from './workspace-clusters';
@@ -38,6 +39,8 @@ export interface ClusterFile {
    * `withTrees`, adds each cluster's verdict and its child rows in the view.
    */
   answer?: ClustersAnswer;
+  /** True if the server has named the file as an overlay. It then stays, and has no clusters once it is gone. */
+  isOverlay?: true;
   /** The URIs of the files that the answer depends on. */
   dependencyUris: ReadonlySet<string>;
   /** True if the answer has the verdicts for the current texts. */
@@ -112,7 +115,9 @@ export class ClusterFiles implements Disposable {
     const deletions = workspace.createFileSystemWatcher('**', true, true);
     // A newly created file, such as a plan, is not yet a dependency of any answer. So a change on disk also invalidates
     // the answers of nearby topologies.
-    const onDiskChange = (uri: Uri) => this.onFileChanged(uri, (file) => isNear(file.uri, uri));
+    // A new kustomization may be an overlay of any manifest.
+    const onDiskChange = (uri: Uri) =>
+      this.onFileChanged(uri, (file) => isNear(file.uri, uri) || kustomizationName.test(uri.path));
     const onEdit = (document: TextDocument) => {
       if (isSupportedDocument(document)) this.onFileChanged(document.uri);
     };
@@ -202,7 +207,14 @@ export class ClusterFiles implements Disposable {
    */
   private async update(token: CancellationToken): Promise<void> {
     await this.search(token);
-    for (const file of this.all()) if (file.answer === undefined) await this.requestClusters(file, {}, token);
+    const unlisted = () => this.all().find(({ answer }) => answer === undefined);
+    for (let file = unlisted(); file && !token.isCancellationRequested; file = unlisted()) {
+      await this.requestClusters(file, {}, token);
+      // An object of Flux or Argo CD may have turned the manifests that it reads into a base.
+      for (const other of file.answer?.overlays ? this.all() : [])
+        if (file.dependencyUris.has(other.uri.toString()))
+          [other.isCurrent, other.rowsState] = [false, 'due'];
+    }
     if (token.isCancellationRequested) return;
     this.isListed = true;
     this.changes.fire();
@@ -213,6 +225,8 @@ export class ClusterFiles implements Disposable {
       if (this.wanted.has('trees') && !file.isCurrent)
         await this.requestClusters(file, { withTrees: true }, token);
     }
+    // An answer may have named a new overlay.
+    if (unlisted() && !token.isCancellationRequested) return this.update(token);
     if (this.wanted.has('trees') && !token.isCancellationRequested)
       this.timer = setTimeout(() => void this.judgeScenarios(token), scenarioDelayMs);
   }
@@ -231,14 +245,28 @@ export class ClusterFiles implements Disposable {
     const searchResults = this.needsSearch ? await topologyFiles() : [];
     const isTopology = await Promise.all(urisToCheck.map(looksLikeTopology));
     if (token.isCancellationRequested) return;
-    for (const uri of urisToCheck.filter((_, index) => !isTopology[index])) this.files.delete(uri.toString());
-    for (const uri of [...searchResults, ...urisToCheck.filter((_, index) => isTopology[index])]) {
-      const key = uri.toString();
-      if (!this.files.has(key))
-        this.files.set(key, { uri, dependencyUris: new Set([key]), isCurrent: false, rowsState: 'due' });
-    }
+    for (const uri of urisToCheck.filter((_, index) => !isTopology[index]))
+      if (!this.files.get(uri.toString())?.isOverlay) this.files.delete(uri.toString());
+    for (const uri of [...searchResults, ...urisToCheck.filter((_, index) => isTopology[index])])
+      this.add(uri);
     this.needsSearch = false;
     this.changedUris.clear();
+  }
+
+  private add(uri: Uri): ClusterFile {
+    const key = uri.toString();
+    const file = this.files.get(key) ?? {
+      uri,
+      dependencyUris: new Set([key]),
+      isCurrent: false,
+      rowsState: 'due',
+    };
+    this.files.set(key, file);
+    return file;
+  }
+
+  private addOverlays({ overlays = [] }: Pick<ClustersAnswer, 'overlays'>): void {
+    for (const uri of overlays) this.add(Uri.parse(uri)).isOverlay = true;
   }
 
   /** Requests the clusters of one file. `withTrees` also requests their verdicts and the rows below them. */
@@ -263,6 +291,7 @@ export class ClusterFiles implements Disposable {
         return { files: {}, clusters: file.answer?.clusters.map(({ tree: _, ...named }) => named) ?? [] };
       });
     if (token.isCancellationRequested) return;
+    this.addOverlays(answer);
     file.answer = answer;
     file.dependencyUris = dependenciesOf(file, answer);
     file.judged = answer.judged;
@@ -279,6 +308,7 @@ export class ClusterFiles implements Disposable {
         return null;
       });
     if (token.isCancellationRequested) return;
+    if (answer) this.addOverlays(answer);
     [file.rows, file.rowsState] = [answer?.rows, answer ? 'current' : 'failed'];
     // A tree also depends on scenarios, so its files are kept.
     if (answer) file.dependencyUris = new Set([...file.dependencyUris, ...dependenciesOf(file, answer)]);

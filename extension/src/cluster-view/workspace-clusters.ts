@@ -1,6 +1,6 @@
 /** Finds the topology files of the workspace, and the clusters in them. */
 
-import { type Uri, workspace } from 'vscode';
+import { Uri, workspace } from 'vscode';
 import {
   type ClustersAnswer,
   type ClustersParams,
@@ -33,9 +33,13 @@ const likelyPath = /topo|ti(?:db|up|kv)|cluster|meta\./i;
  */
 export async function workspaceClusters(session: ServerConnection): Promise<readonly WorkspaceCluster[]> {
   const clusters: WorkspaceCluster[] = [];
-  for (const uri of await topologyFiles()) {
-    const params: ClustersParams = { uri: uri.toString() };
-    clusters.push(...(await session.request<ClustersAnswer>(clustersRequest, params)).clusters);
+  const uris = new Set((await topologyFiles()).map(String));
+  // The loop also visits the overlays that it adds.
+  for (const uri of uris) {
+    const params: ClustersParams = { uri };
+    const answer = await session.request<ClustersAnswer>(clustersRequest, params);
+    clusters.push(...answer.clusters);
+    for (const overlay of answer.overlays ?? []) uris.add(Uri.parse(overlay).toString());
   }
   return clusters.filter(({ isUnread }) => !isUnread);
 }

@@ -77,7 +77,7 @@ export class TopologyFinder implements Disposable {
   }
 
   private rememberIfClusterFile(document: TextDocument | undefined): void {
-    if (clusterFileKinds.includes(kindOf(document))) this.lastFile = document?.uri;
+    if ([...clusterFileKinds, 'overlay'].includes(kindOf(document))) this.lastFile = document?.uri;
   }
 
   private async lastTopologyOrAsk(): Promise<Uri | undefined> {
@@ -127,9 +127,11 @@ export async function topologyOf(
 ): Promise<Uri | undefined> {
   if (document === undefined || !isSupportedDocument(document)) return undefined;
   // Return even an unreadable topology, so that the command reports the problem instead of using another cluster.
-  if (['tiup', 'operator'].includes(detectIn(document))) return document.uri;
+  const kind = detectIn(document);
+  if (kind === 'tiup') return document.uri;
   const answer = await session.request<TopologyAnswer>(topologyRequest, { uri: document.uri.toString() });
-  return answer === null ? undefined : Uri.parse(answer.uri);
+  if (answer !== null) return Uri.parse(answer.uri);
+  return kind === 'operator' ? document.uri : undefined;
 }
 
 function kindOf(document: TextDocument | undefined): Detected {

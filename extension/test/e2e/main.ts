@@ -32,6 +32,7 @@ import { forwarding } from './network/forwarding';
 import { sites } from './network/sites';
 import { outcomes } from './outcomes';
 import { allClusters } from './overview/all-clusters';
+import { overlays } from './overview/overlays';
 import { ownMachines } from './own-machines';
 import { palette } from './palette';
 import { planning } from './plan';
@@ -76,6 +77,7 @@ const walks = {
   pods,
   fullCluster,
   sampleRows,
+  overlays,
   // These walks leave the folder of the samples, and come last so that it need not be loaded again.
   design,
   importClipboard,

@@ -14,6 +14,13 @@ describe('detect', () => {
     ['a TidbCluster', 'apiVersion: pingcap.com/v1alpha1\nkind: TidbCluster\n', 'operator'],
     ['a TidbCluster behind other documents', 'kind: Secret\n---\n"kind": "TidbCluster"\n', 'operator'],
     ['a group of version 2', 'apiVersion: core.pingcap.com/v1alpha1\nkind: TiKVGroup\n', 'operator'],
+    ['a JSON patch of TiKV', '- op: replace\n  path: /spec/tikv/replicas\n', 'overlay'],
+    [
+      'Flux with a cluster',
+      'apiVersion: kustomize.toolkit.fluxcd.io/v1\nspec: { path: ./tidb }\n',
+      'overlay',
+    ],
+    ['Flux with a shop', 'apiVersion: kustomize.toolkit.fluxcd.io/v1\nspec: { path: ./shop }\n', 'none'],
     ['an empty file', '', 'empty'],
     ['comments alone', '\uFEFF# a cluster\r\n\n  # for tests', 'empty'],
     ['a workflow', 'on: push\njobs:\n  build:\n    runs-on: ubuntu-latest\n', 'none'],
@@ -28,6 +35,8 @@ describe('detect', () => {
 
   const candidates: readonly (readonly [text: string, name: string, isCandidate: boolean])[] = [
     ['pd_server:\n  - host: a\n', 'prod.yaml', true],
+    ['resources: [../base]\n', 'kustomization.yaml', false],
+    ['apiVersion: argoproj.io/v1alpha1\nspec: { source: { path: tidb } }\n', 'app.yaml', true],
     ['tikv-servers: # stores\n- host: a\n', 'prod.yaml', true],
     ['', 'topology.yaml', true],
     ['<html></html>', 'topology.yml', true],

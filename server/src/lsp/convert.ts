@@ -2,6 +2,10 @@
 
 import type { CodeActionContext, Position, Range } from 'vscode-languageserver';
 import { absolute, type LineIndex, type Place } from '#core/base';
+import type { Analysis } from '#core/check';
+import { layerKeyIn, placeIn } from '#core/editor';
+import type { Cluster } from '#core/input';
+import { writtenPlaces } from '#core/workspace';
 
 /** Converts a place of the core to an LSP range. Both count UTF-16 code units. No other code does this conversion. */
 export function toRange(place: Place, lines: LineIndex): Range {
@@ -9,13 +13,35 @@ export function toRange(place: Place, lines: LineIndex): Range {
   return lines.range(from, to);
 }
 
+/** Returns the range at which the file at `path` has a place of a cluster. That of an overlay is in a rendered file. */
+export function rangeIn(path: string, place: Place, analysis: Analysis): Range | undefined {
+  const [written, lines] = [placeIn(path, place, analysis), analysis.lines.get(path)];
+  return written && lines && toRange(written, lines);
+}
+
+/** Returns the ranges of the keys above which a file has the sizing lenses of a cluster. */
+export function sectionKeysIn(path: string, cluster: Cluster, analysis: Analysis): Range[] {
+  const keys = [...cluster.sections.map(({ key }) => key), layerKeyIn(path, cluster, analysis)];
+  return keys.flatMap((key) => (key && rangeIn(path, key, analysis)) ?? []);
+}
+
+/** Returns the file and the range of the text that gives a place its value. */
+export function writtenRange(
+  place: Place,
+  { files, lines }: Analysis,
+): { path: string; range: Range } | undefined {
+  const [at] = writtenPlaces(place, files);
+  const index = lines.get(at.block.path);
+  return index && { path: at.block.path, range: toRange(at, index) };
+}
+
 export function isBefore(one: Position, other: Position): boolean {
   return one.line < other.line || (one.line === other.line && one.character < other.character);
 }
 
 /** Returns true if two ranges overlap or touch, so that a cursor directly after a token counts as on the token. */
-export function touches(one: Range, other: Range): boolean {
-  return !isBefore(one.end, other.start) && !isBefore(other.end, one.start);
+export function touches(one: Range | undefined, other: Range): boolean {
+  return one !== undefined && !isBefore(one.end, other.start) && !isBefore(other.end, one.start);
 }
 
 /** Returns the smallest range that contains both ranges. */
@@ -27,7 +53,9 @@ export function enclosingRange(one: Range, other: Range): Range {
 }
 
 /** Returns true if a range has characters on this line. */
-export function coversLine({ start, end }: Range, line: number): boolean {
+export function coversLine(range: Range | undefined, line: number): boolean {
+  if (range === undefined) return false;
+  const { start, end } = range;
   return start.line <= line && (line < end.line || (line === end.line && end.character > 0));
 }
 

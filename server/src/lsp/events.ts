@@ -4,11 +4,11 @@ import type {
   DidOpenTextDocumentParams,
   WorkspaceFoldersChangeEvent,
 } from 'vscode-languageserver';
-
 import { mayBeOurs } from '#core/input';
 import { deliverDiagnostics, refreshPulledDiagnostics, withdrawDiagnostics } from './diagnostics/delivery';
 import { readChanges } from './documents/changes';
 import { OpenDocument } from './documents/document';
+import { isSearched } from './documents/documents';
 import { folderUri } from './documents/folders';
 import type { NeighbourDocument } from './documents/neighbours';
 import { recordLastGood } from './lenses/last-good';
@@ -77,6 +77,7 @@ function handle(session: Session, event: ServerEvent): void {
         session.watchers?.forget(uri);
         rereadIfCached(session, uri);
         session.folderListings.relistIfNew(uri);
+        session.folderListings.relistBelow(uri);
       }
       // A newly created folder may already contain files.
       for (const folder of updateWatchers(session)) rereadFolder(session, folder);
@@ -152,7 +153,7 @@ function decoded(uri: string): string {
 /** Watches the folders where related files of open documents exist or may appear. Returns the newly watched folders. */
 function updateWatchers({ documents, watchers }: Session): string[] {
   if (watchers === undefined) return [];
-  const recognisedDocuments = documents.all().filter(({ kind }) => kind !== undefined && kind !== 'none');
+  const recognisedDocuments = documents.all().filter(isSearched);
   const files = recognisedDocuments.flatMap((document) =>
     [...documents.neighbours(document), ...documents.listedFiles(document)].map(({ uri }) => uri),
   );
@@ -177,6 +178,16 @@ function relatedFileChanged(session: Session, neighbour: NeighbourDocument): voi
 
 function folderListed(session: Session, { folder }: ServerEvent & { kind: 'folder-listed' }): void {
   for (const { uri } of session.documents.loadAfterListing(folder)) reanalyse(session, uri);
+  // A folder may have lost its kustomization, and no read tells so if the whole folder was moved.
+  for (const document of session.documents.all()) {
+    const { latestReading } = document;
+    if (
+      latestReading?.analysis.layering &&
+      !session.documents.isLoading &&
+      session.documents.read(document) !== latestReading
+    )
+      reanalyse(session, document.uri);
+  }
   updateWatchers(session);
 }
 
@@ -205,11 +216,24 @@ function refreshLensesAndHints({ client, connection }: Session): void {
 function deliverIfCurrent(session: Session, event: ServerEvent & { kind: 'due' }): void {
   const document = session.documents.get(event.uri);
   if (document === undefined || document.revision !== event.revision) return;
+  if (waitsForLayers(session, document)) {
+    session.documents.readWhenLoaded(document).then(
+      () => scheduleAnalysis(session, document),
+      (error: unknown) => session.log.report('due', error),
+    );
+    return;
+  }
   const waitMs = deliverDiagnostics(session, document, event.again);
   if (waitMs === undefined) return;
   // `defer` lets the server first handle the messages that arrived during the wait.
   const repeatDelivery = () => session.host.defer(() => dispatchEvent(session, { ...event, again: true }));
   session.host.after(waitMs, repeatDelivery);
+}
+
+/** A patch and a kustomization look broken until the other files of their overlay have been read. */
+function waitsForLayers({ documents }: Session, document: OpenDocument): boolean {
+  const mayBePatch = /pingcap\.com\//.test(document.getText());
+  return (mayBePatch || document.mayBeKustomized) && documents.startLoading(document);
 }
 
 /** Schedules the analysis of the other open documents that may depend on this one. */

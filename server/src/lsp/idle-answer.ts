@@ -19,6 +19,7 @@ type AutomaticJob =
   | 'findingLoss'
   | 'verdict'
   | 'survival'
+  | 'overlayVerdicts'
   | 'plan'
   | 'costs'
   | 'sizeRows'

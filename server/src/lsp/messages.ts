@@ -9,6 +9,9 @@ export const messages = {
   openRule: tr('Explain {code}'),
   inForce: tr('In force: {value} ({origin})'),
   none: tr('none'),
+  sourceNotOpen: tr(
+    'Open “{path}” in the editor too, or its kustomization if it is a folder, so that this overlay can be built.',
+  ),
   baseNotOpen: tr(
     'Open “{base}” in the editor too, so that this scale-out file is checked together with its base. Until then, rules that need the whole cluster are skipped.',
   ),
@@ -107,6 +110,7 @@ export const jobTexts = {
   overviewRows: tr('the overview of all clusters'),
   verdict: tr('the verdict'),
   survival: tr('what the cluster survives'),
+  overlayVerdicts: tr('the verdicts of the overlays'),
   failure: tr('the simulation'),
   lossVerdict: tr('the simulation'),
   findingCost: tr('what the cluster survives'),

@@ -63,6 +63,8 @@ export interface ClustersAnswer {
   readonly clusters: readonly WorkspaceCluster[];
   /** The URIs of the files that the answer depends on, by path. */
   readonly files: Readonly<Record<string, string>>;
+  /** The URIs of the overlays that the file is a part of. Each lists its own clusters, so a client asks for them too. */
+  readonly overlays?: readonly string[];
   /** The verdicts on the scenarios that the trees show. */
   readonly judged?: JudgedScenarios;
   /** True if a scenario in the trees has no verdict yet. */
@@ -113,7 +115,7 @@ export interface OverviewRowsParams {
   readonly uri: string;
 }
 
-export interface OverviewRowsAnswer extends Pick<ClustersAnswer, 'files'> {
+export interface OverviewRowsAnswer extends Pick<ClustersAnswer, 'files' | 'overlays'> {
   /** The rows as JSON texts, which a client only passes on to `regionwise/overviewPage`. */
   readonly rows: readonly string[];
 }

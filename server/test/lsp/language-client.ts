@@ -33,6 +33,8 @@ export interface ClientOptions extends TestClock {
   readonly alone?: boolean;
   /** Always runs the server inside the test's process. */
   readonly here?: boolean;
+  /** Such a server then reads no files itself, as in a browser. */
+  readonly lacksDisk?: boolean;
   /** The script of another server, to be measured beside ours. */
   readonly script?: string;
   /** What stands between the script and `--stdio`. */

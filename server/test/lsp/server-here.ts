@@ -32,7 +32,11 @@ export interface TestClock {
 const withoutGivingUp = (delayMs: number) => (delayMs < 1000 ? delayMs : undefined);
 
 /** Starts a server. After `end`, none of its timers and watchers runs any more, and its jobs are cancelled. */
-export function serverHere({ today = () => testDay, delayOf = withoutGivingUp }: TestClock): RunningServer {
+export function serverHere({
+  today = () => testDay,
+  delayOf = withoutGivingUp,
+  lacksDisk,
+}: TestClock & { readonly lacksDisk?: boolean }): RunningServer {
   const [input, output] = [new PassThrough(), new PassThrough()];
   const connection = createConnection(new StreamMessageReader(input), new StreamMessageWriter(output), {
     messageStrategy: lifeCycle(),
@@ -41,9 +45,10 @@ export function serverHere({ today = () => testDay, delayOf = withoutGivingUp }:
   const whileAlive = (task: () => void) => () => life.signal.aborted || task();
   const soon = (task: () => void) => void setImmediate(whileAlive(task));
   // An error that nothing catches fails the test.
-  const { onUncaughtError: _, ...services } = nodeHost;
+  const { onUncaughtError: _, readFile, listFolder, ...services } = nodeHost;
   const host: Host = {
     ...services,
+    ...(!lacksDisk && readFile && listFolder && { readFile, listFolder }),
     today,
     defer: (task) => services.defer(whileAlive(task)),
     after: (wantedMs, task) => {

@@ -7,6 +7,7 @@ import { rendered, type Unrendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import type { Steps } from '../../base/steps';
 import type { Place } from '../../base/text/tree/node';
+import { writtenPath } from '../../input/cluster/rendered-path';
 import { differingVariables } from '../../input/cluster/variables';
 import { differenceOf } from '../../model/difference/difference';
 import type { ChangedLine, ChangeResult } from '../../model/results/proposal/change-result';
@@ -183,8 +184,8 @@ function resultOf(
     schema: 'regionwise/change/1',
     ...changeVerdict(runbook, steps, shortSummary, { gain, deadline }),
     cluster: after.name,
-    from: before.path,
-    to: after.path,
+    from: writtenPath(before.path),
+    to: writtenPath(after.path),
     ok,
     summary,
     diff: differenceLines(runbook.difference),

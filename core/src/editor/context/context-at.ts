@@ -2,10 +2,11 @@
 
 import type { Language } from '../../base/messages/message';
 import type { Analysis } from '../../check/analyse';
-import { isDescribedIn, isIn } from '../../input/cluster/described-in';
+import type { Cluster } from '../../input/cluster/cluster';
 import { mapSections, serverSections } from '../../input/schemas/tiup/topology';
 import { cursorAt } from '../cursor/find';
 import type { CursorContext } from './context';
+import { clustersDescribedIn, placeIn } from './in-file';
 import { isOperatorObject, objectTypeAt } from './operator-spot';
 import { containsOffset } from './path-at';
 
@@ -24,16 +25,22 @@ export function contextAt(
 
 /** Returns the cluster whose YAML document holds an offset of a file, with its plan. */
 export function clusterAt(
-  { clusters, plans }: Analysis,
+  analysis: Analysis,
   path: string,
   offset: number,
 ): Pick<CursorContext, 'cluster' | 'plan'> {
-  const clustersInFile = clusters.filter((cluster) => isDescribedIn(cluster, path));
+  const { clusters, plans } = analysis;
+  const clustersInFile = clustersDescribedIn(path, analysis);
+  const isAtOffset = ({ place }: Cluster) => {
+    const written = placeIn(path, place, analysis);
+    return written !== undefined && containsOffset(written, offset);
+  };
   // A TiDB Operator 2 cluster spans several objects and files, so the offset may be in no cluster. The file's first
   // cluster is then taken, or else the first of all.
   const cluster =
-    clustersInFile.find(({ place }) => isIn(place, path) && containsOffset(place, offset)) ??
+    clustersInFile.find(isAtOffset) ??
     clustersInFile[0] ??
+    clusters.find((one) => one.path === path) ??
     clusters[0];
   return { cluster, plan: cluster && plans.get(cluster) };
 }

@@ -5,7 +5,10 @@ import { asMap } from '../../base/text/tree/walk';
 import type { Analysis } from '../../check/analyse';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
+import { writtenPlaces } from '../../workspace/kustomize/rendered-files';
 import { clusterAt } from '../context/context-at';
+import { placeIn } from '../context/in-file';
+import { containsOffset } from '../context/path-at';
 
 /** The context of a hover: the file, and the cluster under the pointer. */
 export interface HoverContext {
@@ -17,6 +20,10 @@ export interface HoverContext {
   readonly language: Language;
   /** Returns the line number of a place in its file, starting at 1. */
   readonly lineOf: (place: Place) => number;
+  /** Returns true if the file has what a place of the cluster covers at the offset. */
+  readonly isHovered: (place: Place) => boolean;
+  /** Returns true if a value of the cluster is written at this node of the file. */
+  readonly isWrittenAt: (value: Place, node: Place | undefined) => boolean;
 }
 
 /** Returns the hover context at an offset of a file, or undefined if the file is not in the analysis. */
@@ -35,6 +42,17 @@ export function hoverContextAt(
     plan,
     topology: cluster?.kind.startsWith('tiup') ? asMap(cluster.root) : undefined,
     language,
-    lineOf: (place) => (analysis.lines.get(place.block.path)?.position(absolute(place).from).line ?? 0) + 1,
+    lineOf: (place) => {
+      const [at] = writtenPlaces(place, analysis.files);
+      return (analysis.lines.get(at.block.path)?.position(absolute(at).from).line ?? 0) + 1;
+    },
+    isWrittenAt: (value, node) => {
+      const [at] = writtenPlaces(value, analysis.files);
+      return at.block.path === path && node !== undefined && absolute(at).from === absolute(node).from;
+    },
+    isHovered: (place) => {
+      const written = placeIn(path, place, analysis);
+      return written !== undefined && containsOffset(written, offset);
+    },
   };
 }

@@ -6,13 +6,12 @@
 import { formatIn, type Language } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { isIn } from '../../input/cluster/described-in';
 import { configMapsOf } from '../../input/config/maps';
 import { describeCluster } from '../../model/description/describe';
 import { statusMarks } from '../../model/results/outcome';
 import type { Section } from '../../present/summary';
 import { inlineMarkdown, reasonMarkdown } from '../../present/summary-markdown';
-import { containsOffset, pathAt } from '../context/path-at';
+import { pathAt } from '../context/path-at';
 import { type SizedSetting, sizedSettings } from '../hints/sized-settings';
 import { memoryFigures } from '../lenses/budgets';
 import { isFailedOrWarning, type LensFigure, withMark } from '../lenses/figure';
@@ -61,14 +60,13 @@ function sectionForms({ items = [], ...section }: Section, language: Language): 
 
 /** Returns the hover of a memory setting: the memory budget of the fullest machine that the setting applies to. */
 export function memoryHover(
-  { parsed, cluster, plan, language }: HoverContext,
-  path: string,
+  { parsed, cluster, plan, language, isHovered, isWrittenAt }: HoverContext,
   offset: number,
 ): Passage[] {
   const { path: keys = [], pair } = pathAt(parsed, offset) ?? {};
   if (cluster === undefined || cluster.fragment || pair === undefined) return [];
   const isHoveredMemorySetting = ({ resource, at }: SizedSetting) =>
-    resource === 'memory' && at === pair.value;
+    resource === 'memory' && isWrittenAt(at, pair.value);
   const isOnMemorySetting = () =>
     keys.some((key) => key.includes('config')) &&
     configMapsOf(cluster).some((map) => sizedSettings(map).some(isHoveredMemorySetting));
@@ -81,7 +79,7 @@ export function memoryHover(
     isQuick: false,
     holdings: [],
   };
-  const figures = memoryFigures(context, affectedInstances(cluster, path, offset, keys)).map(
+  const figures = memoryFigures(context, affectedInstances(cluster, isHovered, keys)).map(
     ({ status, ...figure }) => withMark(figure, statusMarks[status ?? 'unknown']),
   );
   return figurePassages(figures, language);
@@ -96,16 +94,13 @@ export function memoryHover(
  */
 function affectedInstances(
   cluster: Cluster,
-  path: string,
-  offset: number,
+  isHovered: HoverContext['isHovered'],
   keys: readonly string[],
 ): readonly Instance[] {
-  const section = cluster.sections.find(({ place }) => isIn(place, path) && containsOffset(place, offset));
+  const section = cluster.sections.find(({ place }) => isHovered(place));
   if (section !== undefined) {
     const sectionInstances = nodesIn(cluster, section);
-    const instancesAtOffset = sectionInstances.filter(
-      ({ place }) => isIn(place, path) && containsOffset(place, offset),
-    );
+    const instancesAtOffset = sectionInstances.filter(({ place }) => isHovered(place));
     return instancesAtOffset.length > 0 ? instancesAtOffset : sectionInstances;
   }
   const serverConfigsIndex = keys.indexOf('server_configs');

@@ -16,6 +16,7 @@ import type { OutcomeStatus } from '../../model/results/outcome';
 import { instancesIn, type TopologyInstance, type TopologyNode } from '../../model/results/picture/topology';
 import type { SeenNode } from '../../model/results/report';
 import { topologyOf } from '../../present/picture/topology';
+import type { AnalysedFile } from '../../workspace/workspace';
 
 /** One row of the tree. A `group` only collects rows, such as the scenarios or the machines without a location. */
 export interface PartRow {
@@ -39,6 +40,8 @@ export interface TreeOptions {
   readonly language: Language;
   /** The line index of each file, by path. */
   readonly lines: ReadonlyMap<string, LineIndex>;
+  /** With these, the rows of an overlay lead to the lines that the user wrote. */
+  readonly files?: readonly AnalysedFile[];
   /** The ids of the instances that a simulation has taken down. */
   readonly down: readonly string[];
   /** The ids of those that it has cut off from the majority. */
@@ -107,7 +110,10 @@ export function clusterTree(cluster: Cluster, plan: Plan | undefined, options: T
     ]),
     language,
   };
-  return [...rowsBelow(topologyOf(cluster, lines, described), context), ...scenarioRows(options)];
+  return [
+    ...rowsBelow(topologyOf(cluster, lines, described, options.files), context),
+    ...scenarioRows(options),
+  ];
 }
 
 function rowsBelow({ children, instances }: TopologyNode, context: TreeContext): PartRow[] {

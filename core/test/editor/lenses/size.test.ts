@@ -57,7 +57,7 @@ const hover: FixtureCommand = (input) => {
   const offset = marked?.text.indexOf(mark) ?? 0;
   const context = marked && hoverContextAt(analysis, marked.path, offset, language);
   const passages = context
-    ? memoryHover(context, marked.path, offset)
+    ? memoryHover(context, offset)
     : rows.flatMap(({ figures }) => figurePassages(figures, language));
   return fitted(passages, Infinity).replaceAll('\n\n', '\n') || '(nothing)';
 };

@@ -1,5 +1,4 @@
 import { render, translate } from '#core/base';
-import { planPath } from '#core/workspace';
 import { createFile } from '../documents/workspace-edit';
 import { messages } from '../messages';
 import { newPlan } from '../requests/new-plan';
@@ -15,7 +14,7 @@ export async function createPlan(session: Session, [uri]: readonly unknown[]): P
   const plan = newPlan(session, document);
   if (plan === null)
     return showMessage(session, 'warning', translate(messages.saveWhole, languageOf(session, document.uri)));
-  const path = planPath(document.path);
+  const path = session.documents.pathOf(plan.uri);
   // `plan.text` is a draft, which is set only if the plan does not exist yet.
   if (plan.text !== undefined && !(await createFile(session, plan.uri, plan.text))) {
     const template = messages.notCreated;

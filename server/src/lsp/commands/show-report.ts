@@ -2,7 +2,7 @@ import type { CancellationToken } from 'vscode-languageserver';
 import { readPlace, tabOf } from '../../protocol/report-place';
 import { withNonce } from '../../report/page';
 import type { OpenDocument } from '../documents/document';
-import { report } from '../requests/report';
+import { reportOf } from '../requests/report';
 import type { Session } from '../session';
 import { showNoResult } from './show-message';
 import { fileStem, type PageVerdict, showPage } from './show-page';
@@ -14,12 +14,21 @@ export async function showReport(
   [uri, wanted]: readonly unknown[],
   token: CancellationToken,
 ): Promise<void> {
-  const document = await topologyForCommand(session, uri);
-  if (document === undefined) return;
   const place = readPlace(wanted);
-  const answer = await report(session, { uri: document.uri, tab: place && tabOf(place) }, token);
-  if (answer === null) return showNoResult(session, token);
-  await showReportPage(session, document, answer.html);
+  const show = async (document: OpenDocument) => {
+    const answer = await reportOf(
+      session,
+      document,
+      { uri: document.uri, tab: place && tabOf(place) },
+      token,
+    );
+    await (answer === null ? showNoResult(session, token) : showReportPage(session, document, answer.html));
+  };
+  // The lens of a base names an overlay, which need not be open.
+  if (typeof uri === 'string' && !session.documents.get(uri) && session.relatedFiles.get(uri)?.getText())
+    return session.documents.withDocument(uri, show);
+  const document = await topologyForCommand(session, uri);
+  if (document !== undefined) await show(document);
 }
 
 /** Opens a finished report in the browser. */

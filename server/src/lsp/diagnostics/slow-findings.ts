@@ -1,6 +1,6 @@
 import type { CodeActionParams } from 'vscode-languageserver';
 import { isSymptom } from '#core/check';
-import { toRange, touches } from '../convert';
+import { rangeIn, toRange, touches } from '../convert';
 import type { DocumentAnalysis, OpenDocument } from '../documents/document';
 import { inTurn } from '../idle-answer';
 import { languageOf, type Session } from '../session';
@@ -37,12 +37,12 @@ export function mayHaveSlowFix(
   document: OpenDocument,
   { range }: CodeActionParams,
 ): boolean {
-  const { pending, findings, lines } = documents.read(document);
+  const { pending, findings, lines, analysis } = documents.read(document);
   const countIn = (list: DocumentAnalysis['findings'] = []) =>
     list.filter(({ at }) => touches(toRange(at, lines), range)).length;
   const quickCount = countIn(pending?.quick.byFile.get(document.path));
   const isAtSection = pending?.quick.clusters.some(({ sections }) =>
-    sections.some(({ key }) => key.block.path === document.path && touches(toRange(key, lines), range)),
+    sections.some(({ key }) => touches(rangeIn(document.path, key, analysis), range)),
   );
   const mayBeSlip = quickCount > 0 && findings.some(isSymptom);
   return (

@@ -5,7 +5,7 @@
 
 import { formatIn, tr } from '#core/base';
 import { alternativeListName, type ListEntry, parseList, wantedOf } from '#core/commands';
-import { type Cluster, clusterId } from '#core/input';
+import { type Cluster, clusterId, savedPath, writtenPath } from '#core/input';
 import { alternativesSuffix, nameOf } from '#core/workspace';
 import { languageOf, type Session } from '../session';
 import type { Alternative, Alternatives } from '../work/proposal/alternatives';
@@ -31,10 +31,13 @@ export interface ListFile {
   readonly problem: string | undefined;
 }
 
-const folderOf = ({ path }: Cluster) => `${nameOf(path).replace(/\.[^.]*$/, '')}${alternativesSuffix}`;
+const folderOf = ({ path }: Cluster) =>
+  `${nameOf(savedPath(path)).replace(/\.[^.]*$/, '')}${alternativesSuffix}`;
 
 function uriBeside({ documents }: Session, { uri }: OpenDocument, { path }: Cluster, file: string) {
-  return uri.startsWith('untitled:') ? undefined : resolveUri(documents.uriAt(path) ?? uri, file);
+  return uri.startsWith('untitled:')
+    ? undefined
+    : resolveUri(documents.uriAt(writtenPath(path)) ?? uri, file);
 }
 
 /** Reads the list of a cluster's alternatives anew, because nothing watches it. */
@@ -73,7 +76,7 @@ export async function readCopies(
     const folder = `${folderOf(cluster)}/${number}`;
     const uriOf = (name: string) => uriBeside(session, document, cluster, `${folder}/${name}`) ?? '';
     const files = await documents.withDocument(
-      uriOf(nameOf(cluster.path)),
+      uriOf(nameOf(savedPath(cluster.path))),
       async ({ inputFiles }) => inputFiles,
     );
     if (files === undefined) continue;

@@ -6,6 +6,7 @@
 import { message, type Result, type Template, tr, translate } from '#core/base';
 import { type InputFile, isPlanName, relativePath, resolvePath, toReadWith } from '#core/workspace';
 import { decode } from '../../files/decode';
+import { layeredFilesIn } from '../../git-layers';
 import type { ChangeParams, Deployed, DeployedAnswer } from '../../protocol/requests';
 import { languageOf, type Session } from '../session';
 import type { DeployedFiles } from '../work/change';
@@ -112,12 +113,18 @@ async function readFromGit(
       .filter((name) => /^[^./].*\/.*\.(?:sql|json)$/i.test(name));
     const entry = await git.entry(revision, baseName(path), below);
     const texts = new Map<string, string>();
-    const folderFiles: InputFile[] = [];
-    for (const file of toReadWith(entry.path, entry.files)) {
-      const text = gitTextCache.get(document)?.get(file.id) ?? decode(await git.readBlob(file.id));
-      texts.set(file.id, text);
-      folderFiles.push({ path: resolvePath(path, relativePath(entry.path, file.path)), text });
-    }
+    const textOf = async ({ id }: { readonly id: string }) => {
+      const text = gitTextCache.get(document)?.get(id) ?? decode(await git.readBlob(id));
+      texts.set(id, text);
+      return text;
+    };
+    const read: InputFile[] = [];
+    for (const file of toReadWith(entry.path, entry.files))
+      read.push({ path: file.path, text: await textOf(file) });
+    const folderFiles = [...read, ...(await layeredFilesIn(git, revision, read, textOf))].map((file) => ({
+      ...file,
+      path: resolvePath(path, relativePath(entry.path, file.path)),
+    }));
     gitTextCache.set(document, texts);
     return { ok: true, result: { folder: folderFiles } };
   } catch (error) {

@@ -1,3 +1,4 @@
+import { isKustomization } from '#core/workspace';
 import type { Host } from '../host';
 import { waitWithTimeout } from '../read-timeout';
 import { resolveUri } from './neighbours';
@@ -20,6 +21,9 @@ export class FolderListingCache {
     string,
     { readonly listing: Promise<void>; readonly wait?: Promise<void> }
   >();
+
+  /** A number that changes whenever the cached listings do. */
+  version = 0;
 
   constructor(
     private readonly host: Host,
@@ -46,16 +50,30 @@ export class FolderListingCache {
     this.list(folder);
   }
 
-  /** Lists a cached folder again if its listing lacks this file. */
+  /** Lists a cached folder again if its listing lacks this file. A deleted kustomization changes what its folder is. */
   relistIfNew(uri: string): void {
     const listing = this.listings.get(folderUri(uri));
-    if (listing?.every((name) => resolveUri(uri, name.replace(/\/$/, '')) !== uri)) this.list(folderUri(uri));
+    if (
+      (listing && isKustomization(uri)) ||
+      listing?.every((name) => resolveUri(uri, name.replace(/\/$/, '')) !== uri)
+    )
+      this.list(folderUri(uri));
+  }
+
+  /** Lists the cached folders at and below a URI again, because it has been created, moved or deleted. */
+  relistBelow(uri: string): void {
+    for (const folder of this.listings.keys()) if (folder.startsWith(`${uri}/`)) this.list(folder);
   }
 
   /** Drops the folders that contain none of these documents. */
   keepOnly(uris: readonly string[]): void {
+    this.version++;
     const neededFolders = new Set(uris.map(folderUri));
     for (const folder of this.listings.keys()) if (!neededFolders.has(folder)) this.listings.delete(folder);
+  }
+
+  get canList(): boolean {
+    return this.listFolder !== undefined;
   }
 
   get isListing(): boolean {
@@ -76,6 +94,7 @@ export class FolderListingCache {
         if (this.pending.get(folder)?.listing !== listing) return;
         this.pending.delete(folder);
         this.listings.set(folder, names);
+        this.version++;
         this.onListed(folder);
       });
     const wait = waitWithTimeout(this.host, listing, () => {

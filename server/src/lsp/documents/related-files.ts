@@ -43,6 +43,8 @@ export class RelatedFileCache {
   private readonly namedUris = new Set<string>();
   /** The source of unique numbers, for the ids of reads and for revisions. */
   private counter = 0;
+  /** A number that changes whenever the cached files do. */
+  version = 0;
 
   constructor(
     private readonly host: Host,
@@ -68,6 +70,7 @@ export class RelatedFileCache {
     const { uri, named } = neighbour;
     if (named && !this.namedUris.has(uri)) {
       this.namedUris.add(uri);
+      this.version++;
       // The file may have been cached as missing only because its text looked irrelevant, so read it again.
       if (this.byUri.get(uri)?.getText() === undefined) this.byUri.delete(uri);
     }
@@ -105,6 +108,7 @@ export class RelatedFileCache {
 
   /** Drops all files except `uris` from the cache. */
   keepOnly(uris: ReadonlySet<string>): void {
+    this.version++;
     for (const collection of [this.byUri, this.pending, this.namedUris]) {
       for (const uri of collection.keys()) if (!uris.has(uri)) collection.delete(uri);
     }
@@ -137,6 +141,7 @@ export class RelatedFileCache {
     const previous = this.byUri.get(uri);
     if (previous !== undefined && isSame(previous, entry)) return;
     this.byUri.set(uri, entry);
+    this.version++;
     // A first read that finds nothing is no change, unless a document names the file and must report it as missing.
     if (previous !== undefined || text !== undefined || this.namedUris.has(uri)) this.onChanged(neighbour);
   }

@@ -1,8 +1,8 @@
 /** This module converts the core's file changes into LSP workspace edits. */
 
 import type { CreateFile, TextEdit, WorkspaceEdit } from 'vscode-languageserver';
-
 import { type FileChange, LineIndex, translate } from '#core/base';
+import { writtenPath } from '#core/input';
 import { showMessage } from '../commands/show-message';
 import { toRange } from '../convert';
 import { messages } from '../messages';
@@ -32,7 +32,8 @@ export function documentChangesOf(
     const { path, before } = change;
     const uri =
       uriOf?.(path) ?? session.documents.uriAt(path) ?? planUriAt(session, path) ?? uriBeside(session, path);
-    if (uri === undefined) return undefined;
+    // What an overlay renders is no file.
+    if (uri === undefined || writtenPath(path) !== path) return undefined;
     if (before === '' && knownTextAt(session, path) === undefined) operations.push(createFileOperation(uri));
     const version = session.documents.get(uri)?.version ?? null;
     operations.push({ textDocument: { uri, version }, edits: textEditsOf(change) });

@@ -16,12 +16,12 @@ import {
   topologyHover,
   variableParagraphs,
 } from '#core/editor';
-import { type Cluster, type FileSection, type Instance, isIn } from '#core/input';
+import { type Cluster, type FileSection, type Instance, withMonitorPods } from '#core/input';
 import { openIn } from '#core/workspace';
 import type { ClustersParams, SimulatedDown } from '../../protocol/clusters';
 import { commands } from '../../protocol/requests';
 import { commandUri } from '../command-links';
-import { toRange } from '../convert';
+import { rangeIn, sectionKeysIn, touches } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import { answerWhenIdle, askOnce } from '../idle-answer';
 import { verdictLines } from '../lenses/cluster-row';
@@ -155,7 +155,7 @@ async function survivalHover(
   const reading = session.documents.read(document);
   const verdictLine = verdictLines(reading, document.path).find((candidate) => candidate.line === line);
   const isOnLine = ({ key }: FileSection) =>
-    isIn(key, document.path) && toRange(key, reading.lines).start.line === line;
+    rangeIn(document.path, key, reading.analysis)?.start.line === line;
   if (verdictLine === undefined || verdictLine.cluster.sections.some(isOnLine)) return [];
   const survival = await answerWhenIdle(session, document, 'survival', { cluster: verdictLine.index }, token);
   return survival === undefined
@@ -166,13 +166,13 @@ async function survivalHover(
 /** Shows what keeps PD from placing copies on a store, if the cursor is on the store's host or one of its labels. */
 function storeRestrictionHover(session: Session, document: OpenDocument, position: Position): string[] {
   const { analysis, clusters } = session.documents.read(document);
-  const offset = document.offsetAt(position);
+  const cursor = { start: position, end: position };
   for (const cluster of clusters) {
     const store = cluster.instances.find(
       ({ role, ...instance }) =>
         (role === 'tikv' || role === 'tiflash') &&
-        hostAndLabelPlaces(instance).some(
-          (place) => isIn(place, document.path) && containsOffset(place, offset),
+        hostAndLabelPlaces(instance).some((place) =>
+          touches(rangeIn(document.path, place, analysis), cursor),
         ),
     );
     if (store === undefined) continue;
@@ -186,11 +186,6 @@ function storeRestrictionHover(session: Session, document: OpenDocument, positio
 function hostAndLabelPlaces({ host, labels }: Pick<Instance, 'host' | 'labels'>): readonly Place[] {
   const places = labels.flatMap(({ keyAt, valueAt }) => [keyAt, valueAt]);
   return host?.at === undefined ? places : [host.at, ...places];
-}
-
-function containsOffset(place: Place, offset: number): boolean {
-  const { from, to } = absolute(place);
-  return from <= offset && offset <= to;
 }
 
 /** Explains the figures of the lenses above a line. On a memory setting, shows the memory budget of the machine. */
@@ -207,12 +202,9 @@ async function sizingHover(session: Session, document: OpenDocument, position: P
 
 /** Explains the sizing figures of the sections that start on the cursor's line. */
 function sectionHover(session: Session, document: OpenDocument, { line }: Position) {
-  const { analysis, lines } = session.documents.read(document);
-  const isOnCursorLine = (place: Place) =>
-    isIn(place, document.path) && toRange(place, lines).start.line === line;
-  const hasSectionOnLine = ({ sections, kubernetes }: Cluster) =>
-    kubernetes?.prometheus?.some(({ section }) => isOnCursorLine(section.key)) ||
-    sections.some(({ key }) => isOnCursorLine(key));
+  const { analysis } = session.documents.read(document);
+  const hasSectionOnLine = (cluster: Cluster) =>
+    sectionKeysIn(document.path, withMonitorPods(cluster), analysis).some(({ start }) => start.line === line);
   if (!clustersWithSectionsIn(analysis, document.path).some(hasSectionOnLine)) return undefined;
   const uri = session.client.followsCommandLinks ? document.uri : undefined;
   return askOnce(session, document, 'sizeHover', { line, uri });
@@ -224,7 +216,7 @@ function settingPassages(session: Session, document: OpenDocument, position: Pos
   const offset = document.offsetAt(position);
   const context = hoverContextAt(analysis, document.path, offset, languageOf(session, document.uri));
   if (context?.cluster === undefined || !openIn(analysis, context.cluster).ok) return [];
-  return memoryHover(context, document.path, offset);
+  return memoryHover(context, offset);
 }
 
 /** Returns a link to a tab of the report, or an empty list if the client cannot follow it. */

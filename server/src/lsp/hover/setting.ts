@@ -1,8 +1,9 @@
 import type { Position } from 'vscode-languageserver';
-import { codeSpan, type Language, type LineIndex, render, type Template, tr, translate } from '#core/base';
+import { codeSpan, type Language, render, type Template, tr, translate } from '#core/base';
 import type { Analysis } from '#core/check';
-import { type Cluster, isIn, type Replication, type Sourced } from '#core/input';
-import { toRange } from '../convert';
+import type { Cluster, Replication, Sourced } from '#core/input';
+import { writtenPlaces } from '#core/workspace';
+import { rangeIn, toRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import { messages, originTexts } from '../messages';
 import { languageOf, type Session } from '../session';
@@ -39,8 +40,8 @@ const settings: Readonly<Record<string, ReplicationSetting>> = {
 export function settingHover(session: Session, document: OpenDocument, position: Position): string[] {
   const name = wordAt(document.lineText(position.line), position.character).split('.').pop() ?? '';
   const setting = Object.hasOwn(settings, name) ? settings[name] : undefined;
-  const { analysis, clusters, lines } = session.documents.read(document);
-  const cluster = clusterAt(clusters, lines, position, document.path);
+  const { analysis, clusters } = session.documents.read(document);
+  const cluster = clusterAt(clusters, analysis, position, document.path);
   if (setting === undefined || cluster === undefined) return [];
   const language = languageOf(session, document.uri);
   const effectiveValue = setting.effectiveValue(cluster.replication);
@@ -56,7 +57,7 @@ function effectiveValueSentence(
   analysis: Analysis,
   language: Language,
 ): string {
-  const { at } = sourced;
+  const [at] = sourced.at ? writtenPlaces(sourced.at, analysis.files) : [];
   const path = at?.block.path ?? document.path;
   const lines = analysis.lines.get(path);
   const line = at === undefined || lines === undefined ? '?' : toRange(at, lines).start.line + 1;
@@ -71,13 +72,13 @@ function effectiveValueSentence(
 /** Returns the cluster whose YAML document contains the position, or else the first cluster. */
 function clusterAt(
   clusters: readonly Cluster[],
-  lines: LineIndex,
+  analysis: Analysis,
   { line }: Position,
   path: string,
 ): Cluster | undefined {
   const containsLine = ({ place }: Cluster) => {
-    const { start, end } = toRange(place, lines);
-    return isIn(place, path) && start.line <= line && line <= end.line;
+    const range = rangeIn(path, place, analysis);
+    return range !== undefined && range.start.line <= line && line <= range.end.line;
   };
   return clusters.find(containsLine) ?? clusters[0];
 }

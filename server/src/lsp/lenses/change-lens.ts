@@ -5,10 +5,10 @@
  */
 import type { DifferencePhrase } from '#core/answers';
 import { asMap, formatIn, groupBy, punctuation } from '#core/base';
-import { findPath, isIn } from '#core/input';
+import { findPath } from '#core/input';
 import { width } from '#core/model';
 import { commands, type Deployed } from '../../protocol/requests';
-import { toRange } from '../convert';
+import { rangeIn } from '../convert';
 import { deployedName, readDeployedFiles } from '../documents/deployed';
 import type { DocumentAnalysis, OpenDocument } from '../documents/document';
 import { messages } from '../messages';
@@ -88,7 +88,7 @@ export function changeRows(session: Session, document: OpenDocument, reading: Do
 function linesOf(
   { role, isShared }: DifferencePhrase,
   document: OpenDocument,
-  { clusters, lines }: DocumentAnalysis,
+  { clusters, analysis }: DocumentAnalysis,
 ): LensRow['lines'] | undefined {
   const sections = clusters.flatMap((cluster) =>
     cluster.sections.filter((candidate) => candidate.role === role),
@@ -97,11 +97,11 @@ function linesOf(
   const serverConfigs = isShared
     ? findPath(asMap(document.file?.parsed.documents[0]?.root), 'server_configs')?.pair
     : undefined;
-  const section = serverConfigs
-    ? { key: serverConfigs.key, place: serverConfigs }
-    : sections.find(({ key }) => isIn(key, document.path));
-  if (section !== undefined) return linesBetween(toRange(section.key, lines), toRange(section.place, lines));
-  return sections.length === 0
+  for (const section of serverConfigs ? [{ key: serverConfigs.key, place: serverConfigs }] : sections) {
+    const key = rangeIn(document.path, section.key, analysis);
+    if (key) return linesBetween(key, rangeIn(document.path, section.place, analysis) ?? key);
+  }
+  return sections.length === 0 || clusters.some(({ overlay }) => overlay?.path === document.path)
     ? { first: 0, last: document.positionAt(Number.MAX_SAFE_INTEGER).line }
     : undefined;
 }

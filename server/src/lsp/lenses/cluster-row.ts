@@ -1,16 +1,17 @@
 /** This module builds the row of lenses above the first line of a cluster: its verdict and its commands. */
 
 import { translate } from '#core/base';
-import { type Cluster, isIn } from '#core/input';
+import { layerKeyIn, placeIn } from '#core/editor';
+import type { Cluster } from '#core/input';
 import { describeCluster } from '#core/model';
 import { openIn } from '#core/workspace';
 import { commands } from '../../protocol/requests';
-import { toRange } from '../convert';
+import { rangeIn } from '../convert';
 import type { DocumentAnalysis, OpenDocument } from '../documents/document';
 import { messages } from '../messages';
 import { missingPlanKeys } from '../requests/plan-questions';
 import { languageOf, type Session } from '../session';
-import { hasVerdict } from '../work/document-clusters';
+import { hasVerdict, overlaysOfDocument } from '../work/document-clusters';
 import type { LensText } from './lens-line';
 import type { LensRow } from './lens-rows';
 import type { VerdictSlot } from './verdict-lens';
@@ -35,14 +36,24 @@ export function clusterRows(session: Session, document: OpenDocument, reading: D
     command: { command, arguments: [uri, ...extraArguments] },
   });
   const sizeTitles = [messages.sizeCluster, messages.size].map((template) => translate(template, language));
-  return verdictLines(reading, path).map(({ cluster, index, line }): LensRow => {
+  const overlaysLens = (index: number): LensText[] =>
+    overlaysOfDocument(analysis, path, index).length === 0
+      ? []
+      : [{ data: { uri, cluster: index, isOfOverlays: true }, columns: verdictColumns }];
+  if (reading.clusters.length === 0) return [{ lines: { first: 0, last: 0 }, lenses: overlaysLens(0) }];
+  return verdictLines(reading, path).flatMap(({ cluster, index, line }): LensRow[] => {
     const plan = analysis.plans.get(cluster);
     const canBeModelled = openIn(analysis, cluster).ok;
     const workload = canBeModelled ? describeCluster(cluster, plan).demand.subject.workload : undefined;
     const verdictSlots: readonly VerdictSlot[] =
       workload?.knowsData || workload?.knowsQueries ? ['worst', 'other'] : ['alone'];
     const columns = verdictColumns / verdictSlots.length;
-    const verdicts = verdictSlots.map((slot) => ({ data: { uri, cluster: index, half: slot }, columns }));
+    const ofOverlays = overlaysLens(index);
+    // A base is not deployed, so the verdicts of its overlays take the place of its own.
+    const verdicts =
+      cluster.isBase && ofOverlays.length > 0
+        ? ofOverlays
+        : verdictSlots.map((slot) => ({ data: { uri, cluster: index, half: slot }, columns }));
     const lacksFacts = index === 0 && missingPlanKeys(session, document, reading).length > 0;
     const others = [
       commandLens([translate(messages.simulate, language)], commands.simulateFailure),
@@ -52,7 +63,11 @@ export function clusterRows(session: Session, document: OpenDocument, reading: D
         ? []
         : [commandLens([translate(messages.openReport, language)], commands.showReport, 'overview')]),
     ];
-    return { lines: { first: line, last: line }, lenses: [...verdicts, ...others] };
+    const lines = { first: line, last: cluster.overlay ? document.lastLine : line };
+    const row = { lines, lenses: [...verdicts, ...others] };
+    return cluster.isBase || ofOverlays.length === 0
+      ? [row]
+      : [row, { lines: { first: line, last: document.lastLine }, lenses: ofOverlays }];
   });
 }
 
@@ -67,18 +82,17 @@ export interface VerdictLine {
  * Returns the line of the verdict lens for each whole cluster with TiKV. It is line 0 for a file's first cluster, and
  * otherwise the line where the cluster begins.
  */
-export function verdictLines({ clusters, lines }: DocumentAnalysis, path: string): VerdictLine[] {
+export function verdictLines({ clusters, analysis }: DocumentAnalysis, path: string): VerdictLine[] {
   const startLines = clusters.flatMap((cluster, index) => {
-    const { sections, place } = cluster;
-    const firstSectionInFile = sections.find(({ key }) => isIn(key, path));
-    if (firstSectionInFile === undefined || !hasVerdict(cluster)) return [];
-    return [
-      {
-        cluster,
-        index,
-        line: toRange(isIn(place, path) ? place : firstSectionInFile.place, lines).start.line,
-      },
-    ];
+    const { sections, place, overlay } = cluster;
+    const section = sections.find(({ key }) => placeIn(path, key, analysis));
+    // A kustomization or a patch need not name a section.
+    const isPatching = overlay !== undefined && !overlay.bases.includes(path);
+    if ((section === undefined && !isPatching) || !hasVerdict(cluster)) return [];
+    const [start] = [layerKeyIn(path, cluster, analysis), place, section?.place].flatMap(
+      (at) => (at && rangeIn(path, at, analysis)?.start) ?? [],
+    );
+    return [{ cluster, index, line: start?.line ?? 0 }];
   });
   return startLines.map((start) => (start.index === 0 ? { ...start, line: 0 } : start));
 }

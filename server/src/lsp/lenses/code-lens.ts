@@ -21,6 +21,7 @@ import { clusterRows } from './cluster-row';
 import { designLenses } from './design-lens';
 import { fitLenses, type LensDraft } from './lens-line';
 import { placeRows } from './lens-rows';
+import { overlaysCommand } from './overlays-lens';
 import { planCommand, planLenses } from './plan-lens';
 import { loadSizeRows, sizingLensRows } from './sizing';
 import { fitVerdict, lensVerdict, type VerdictSlot } from './verdict-lens';
@@ -37,6 +38,8 @@ interface LensData {
    * `other`).
    */
   readonly half?: VerdictSlot;
+  /** True for the lens that names the overlays of a base. */
+  readonly isOfOverlays?: true;
   /** For a lens in a plan, the question that the lens answers. */
   readonly plan?: PlanLensQuestion;
   /** The maximum width of the title in columns. */
@@ -103,6 +106,7 @@ async function verdictCommand(
   token: CancellationToken,
 ): Promise<Command | undefined> {
   const { uri, cluster, half: slot = 'alone', room: maxColumns } = data;
+  if (data.isOfOverlays) return overlaysCommand(session, document, data, token);
   const verdict = await lensVerdict(session, document, cluster, token);
   if (verdict === undefined) return undefined;
   const { title, place } = fitVerdict(verdict, slot, maxColumns);
@@ -136,9 +140,9 @@ function lensDraftsOf(session: Session, document: OpenDocument, reading: Documen
     const hasTopology = clustersOfDocument(reading.analysis, document.path).length > 0;
     return hasTopology ? planLenses(document, reading) : designLenses(session, document, reading);
   }
-  if (reading.clusters.length === 0) return placeRows(sizingLensRows(session, document, reading));
+  const kinds = [clusterRows, sizingLensRows, ...(reading.clusters.length > 0 ? [changeRows] : [])];
   return placeRows(
-    [clusterRows, sizingLensRows, changeRows].flatMap((rowsOf) => rowsOf(session, document, reading)),
+    kinds.flatMap((rowsOf) => rowsOf(session, document, reading)).filter(({ lenses }) => lenses.length > 0),
   );
 }
 

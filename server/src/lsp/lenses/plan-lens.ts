@@ -2,7 +2,7 @@
 
 import type { CancellationToken, Command } from 'vscode-languageserver';
 import { asMap, find, type Place } from '#core/base';
-import { type JudgedObjective, judgedObjectives, type Plan } from '#core/input';
+import { type JudgedObjective, judgedObjectives, type Plan, writtenPath } from '#core/input';
 import { commands } from '../../protocol/requests';
 import { toRange } from '../convert';
 import type { DocumentAnalysis, OpenDocument } from '../documents/document';
@@ -61,7 +61,7 @@ export async function planCommand(
 ): Promise<Command | undefined> {
   const { analysis } = session.documents.read(document);
   const [cluster] = clustersOfDocument(analysis, document.path);
-  const topologyUri = cluster && session.documents.uriAt(cluster.path);
+  const topologyUri = cluster && session.documents.uriAt(writtenPath(cluster.path));
   if (topologyUri === undefined) return undefined;
   const answer = await answerWhenIdle(session, document, 'plan', { question, cluster: 0 }, token);
   if (answer === undefined) return undefined;

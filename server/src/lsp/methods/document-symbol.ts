@@ -1,6 +1,6 @@
 import type { DocumentSymbol, DocumentSymbolParams, SymbolInformation } from 'vscode-languageserver';
 import { absolute, asMap, find, type LineIndex, type Place, sanitizeLine } from '#core/base';
-import { type Cluster, type FileSection, type Instance, isIn } from '#core/input';
+import { type Cluster, type FileSection, filesOf, type Instance, isIn } from '#core/input';
 import { enclosingRange, toRange } from '../convert';
 import { SymbolKind } from '../protocol-values';
 import type { Session } from '../session';
@@ -15,7 +15,9 @@ export function documentSymbols(
 ): DocumentSymbol[] | SymbolInformation[] {
   const document = session.documents.get(textDocument.uri);
   if (document === undefined) return [];
-  const { clusters, lines } = session.documents.read(document);
+  const { analysis, lines } = session.documents.read(document);
+  // A patch shows what it has itself, and not what its overlay renders.
+  const clusters = analysis.clusters.filter((cluster) => filesOf(cluster).includes(document.path));
   const symbols = clusters.flatMap((cluster) =>
     [...settingSymbols(cluster, document.path, lines), ...clusterSymbols(cluster, document.path, lines)].sort(
       (one, other) => one.range.start.line - other.range.start.line,

@@ -3,12 +3,12 @@
 import type { CodeAction, CodeActionParams } from 'vscode-languageserver';
 import { absolute, formatIn, type Language, type Place, tr, translate } from '#core/base';
 import { mayCostQuorum } from '#core/editor';
-import { type Cluster, clusterId, isIn } from '#core/input';
+import { type Cluster, clusterId } from '#core/input';
 import { isAnswerable } from '#core/workspace';
 import type { FailurePart } from '../../protocol/failure-menu';
 import { commands } from '../../protocol/requests';
 import { maintenanceArguments } from '../command-links';
-import { coversLine, isInvoked, toRange, touches } from '../convert';
+import { coversLine, isInvoked, rangeIn, toRange, touches } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import { askOnce } from '../idle-answer';
 import { CodeActionKind } from '../protocol-values';
@@ -62,10 +62,10 @@ export function machineActions(
   document: OpenDocument,
   { range, context }: CodeActionParams,
 ): CodeAction[] {
-  const { analysis, clusters, lines, hasSyntaxError } = session.documents.read(document);
+  const { analysis, clusters, hasSyntaxError } = session.documents.read(document);
   if (!isInvoked(context) || hasSyntaxError) return [];
   const language = languageOf(session, document.uri);
-  const isHere = (at: Place) => isIn(at, document.path) && coversLine(toRange(at, lines), range.start.line);
+  const isHere = (at: Place) => coversLine(rangeIn(document.path, at, analysis), range.start.line);
   return clusters.flatMap((cluster) => {
     // All Pods of a component share their lines, and the first stands for them.
     const instance = cluster.instances.find(({ place }) => isHere(place));

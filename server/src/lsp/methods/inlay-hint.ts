@@ -1,7 +1,6 @@
 import type { InlayHint, InlayHintParams } from 'vscode-languageserver';
 import { shareHints } from '#core/editor';
-import { isIn } from '#core/input';
-import { toRange, touches } from '../convert';
+import { touches, writtenRange } from '../convert';
 import { languageOf, type Session } from '../session';
 import { editHintOf } from './edit-hint';
 import { storeHintsOf } from './store-hints';
@@ -14,12 +13,13 @@ export async function inlayHints(
   const document = session.documents.get(textDocument.uri);
   if (document === undefined) return [];
   const reading = session.documents.read(document);
-  const { clusters, analysis, lines } = reading;
+  const { clusters, analysis } = reading;
   const language = languageOf(session, document.uri);
   const shares = clusters
     .flatMap((cluster) => shareHints(cluster, analysis.plans.get(cluster), language))
     .flatMap(({ at, label }) => {
-      const hintRange = isIn(at, document.path) ? toRange(at, lines) : undefined;
+      const written = writtenRange(at, analysis);
+      const hintRange = written?.path === document.path ? written.range : undefined;
       return hintRange && touches(hintRange, range)
         ? [{ position: hintRange.end, label, paddingLeft: true }]
         : [];

@@ -1,7 +1,8 @@
 import type { Location, Position } from 'vscode-languageserver';
+import { judgedClusters } from '#core/editor';
 import type { Cluster } from '#core/input';
 import { type NameUse, namesAround, nameWithin, sameName } from '#core/workspace';
-import { toRange, touches } from '../convert';
+import { touches, writtenRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import type { NameScope } from './name-scope';
 
@@ -20,14 +21,13 @@ export function nameUses(
   { path }: OpenDocument,
   position: Position,
 ): NameUses | undefined {
-  const lines = analysis.lines.get(path);
-  if (lines === undefined) return undefined;
   const cursor = { start: position, end: position };
-  for (const cluster of analysis.clusters) {
+  for (const cluster of judgedClusters(analysis)) {
     const usesInCluster = namesAround(cluster, analysis);
-    const atCursor = usesInCluster.find(
-      (use) => use.at.block.path === path && touches(toRange(use.at, lines), cursor),
-    );
+    const atCursor = usesInCluster.find(({ at }) => {
+      const written = writtenRange(at, analysis);
+      return written?.path === path && touches(written.range, cursor);
+    });
     if (atCursor !== undefined)
       return { atCursor, all: usesInCluster.filter((use) => sameName(use, atCursor)), cluster };
   }
@@ -37,10 +37,8 @@ export function nameUses(
 /** Converts uses to LSP locations. Uses in files without a URI are dropped. */
 export function toLocations({ analysis, uriOf }: NameScope, uses: readonly NameUse[]): Location[] {
   return uses.flatMap((use) => {
-    const { path } = use.at.block;
-    const uri = uriOf(path);
-    const lines = analysis.lines.get(path);
-    if (uri === undefined || lines === undefined) return [];
-    return [{ uri, range: toRange(nameWithin(use) ?? use.at, lines) }];
+    const written = writtenRange(nameWithin(use) ?? use.at, analysis);
+    const uri = written && uriOf(written.path);
+    return written && uri ? [{ uri, range: written.range }] : [];
   });
 }

@@ -1,9 +1,8 @@
 import type { CodeAction, CodeActionParams } from 'vscode-languageserver';
 import { changeBetween, type Template, tr, translate } from '#core/base';
 import { planDraft, type SizingKey } from '#core/generate';
-import { isIn } from '#core/input';
 import { commands } from '../../protocol/requests';
-import { toRange, touches } from '../convert';
+import { rangeIn, touches } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import { toWorkspaceEdit } from '../documents/workspace-edit';
 import { messages } from '../messages';
@@ -33,8 +32,8 @@ export function planActions(
   const { uri, path } = document;
   const reading = session.documents.read(document);
   const planFile = planFileOf(session, document, reading);
-  const isOnSection = planFile?.cluster.sections.some(
-    ({ key }) => isIn(key, path) && touches(toRange(key, reading.lines), range),
+  const isOnSection = planFile?.cluster.sections.some(({ key }) =>
+    touches(rangeIn(path, key, reading.analysis), range),
   );
   if (planFile === undefined || (!isOnSection && context.only === undefined)) return [];
   const language = languageOf(session, uri);
@@ -55,7 +54,7 @@ export function planActions(
   if (runsCommands) return [...actions, commandAction(messages.createPlan, commands.createPlan)];
   // This client runs no commands, so the action creates the plan with a workspace edit.
   const edit = toWorkspaceEdit(session, [
-    changeBetween(planFile.path, '', planDraft(planFile.cluster, language)),
+    changeBetween(planFile.path, '', planFile.baseText ?? planDraft(planFile.cluster, language)),
   ]);
   return edit === undefined
     ? actions

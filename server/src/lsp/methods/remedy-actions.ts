@@ -6,7 +6,7 @@ import type { Wanted } from '#core/generate';
 import { clusterId, currencyOf } from '#core/input';
 import type { RemedyKind } from '#core/model';
 import { arePriced, remedyCost } from '#core/present';
-import { toRange, touches } from '../convert';
+import { sectionKeysIn, toRange, touches } from '../convert';
 import { isSameInput, type OpenDocument } from '../documents/document';
 import { askOnce } from '../idle-answer';
 import { loadSizeRows } from '../lenses/sizing';
@@ -35,8 +35,8 @@ export async function remediesAt(
   const isAtFinding = findings.some(
     ({ code, at }) => shortageCodes.test(code) && touches(toRange(at, lines), range),
   );
-  const isAtSection = clusters.some(({ sections }) =>
-    sections.some(({ key }) => key.block.path === document.path && touches(toRange(key, lines), range)),
+  const isAtSection = clusters.some((one) =>
+    sectionKeysIn(document.path, one, analysis).some((key) => touches(key, range)),
   );
   const rows = isAtSection ? await loadSizeRows(session, document) : [];
   const row = rows.find(({ key, note }) => note && touches(key, range));

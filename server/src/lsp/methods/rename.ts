@@ -6,8 +6,8 @@ import type {
   WorkspaceEdit,
 } from 'vscode-languageserver';
 import { type Message, message, render } from '#core/base';
-import { nameWithin, type Renaming, renamingOf } from '#core/workspace';
-import { toRange } from '../convert';
+import { nameWithin, type Renaming, renamingOf, withOwnPlan } from '#core/workspace';
+import { rangeIn } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import { whyNotEditable } from '../documents/editable';
 import { toWorkspaceEdit } from '../documents/workspace-edit';
@@ -30,9 +30,8 @@ export async function prepareRename(
   if ('problem' in target) return refuse(session, document, target.problem);
   const { scope, uses } = target;
   const namePlace = nameWithin(uses.atCursor);
-  const lines = scope.analysis.lines.get(document.path);
-  if (namePlace === undefined || lines === undefined) return null;
-  return { range: toRange(namePlace, lines), placeholder: uses.atCursor.name };
+  const range = namePlace && rangeIn(document.path, namePlace, scope.analysis);
+  return range ? { range, placeholder: uses.atCursor.name } : null;
 }
 
 /** Answers `textDocument/rename`. Renames all uses or none, and refuses an invalid new name with the reason. */
@@ -44,10 +43,20 @@ export async function rename(
   const target = document && (await findRenameTarget(session, document, position));
   if (document === undefined || target === undefined) return null;
   if ('problem' in target) return refuse(session, document, target.problem);
-  const { scope, renaming } = target;
+  const {
+    scope,
+    renaming,
+    uses: { cluster },
+  } = target;
   const checked = renaming.to(newName);
   if (!checked.ok) return refuse(session, document, checked.problem);
-  return toWorkspaceEdit(session, checked.result, scope.uriOf) ?? null;
+  return (
+    toWorkspaceEdit(
+      session,
+      withOwnPlan({ cluster, plan: scope.analysis.plans.get(cluster) }, checked.result),
+      scope.uriOf,
+    ) ?? null
+  );
 }
 
 interface RenameTarget {

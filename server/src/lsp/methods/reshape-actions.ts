@@ -8,7 +8,7 @@ import { type Cluster, clusterId, isIn } from '#core/input';
 import { openIn } from '#core/workspace';
 import { askEditCommand, type EditQuestion } from '../../protocol/report-action';
 import { withEditsInWords } from '../../report/compare/edit-words';
-import { coversLine, isInvoked, toRange } from '../convert';
+import { coversLine, isInvoked, rangeIn } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import { fileHasSyntaxError } from '../documents/syntax-error';
 import { CodeActionKind } from '../protocol-values';
@@ -35,15 +35,14 @@ export async function editsAtLine(
   document: OpenDocument,
   { range, context }: CodeActionParams,
 ): Promise<OfferedEdit[]> {
-  const { analysis, clusters, lines } = session.documents.read(document);
+  const { analysis, clusters } = session.documents.read(document);
   if (
     !isInvoked(context) ||
     analysis.files.some((file) => file.path === document.path && fileHasSyntaxError(file))
   )
     return [];
   const language = languageOf(session, document.uri);
-  const isHere = (place: Place) =>
-    isIn(place, document.path) && coversLine(toRange(place, lines), range.start.line);
+  const isHere = (place: Place) => coversLine(rangeIn(document.path, place, analysis), range.start.line);
   for (const cluster of clusters) {
     if (!isEditable(cluster, analysis)) continue;
     const choices = editsAt({ workspace: analysis, cluster, plan: analysis.plans.get(cluster) }, isHere);
@@ -86,7 +85,7 @@ export function placeAction(
 ): CodeAction[] {
   if (unknownPlace === undefined || !session.client.asksEdits) return [];
   const { analysis, clusters } = session.documents.read(document);
-  const cluster = clusters.find((one) => isIn(at, one.path) && isEditable(one, analysis));
+  const cluster = clusters.find((one) => (isIn(at, one.path) || one.overlay) && isEditable(one, analysis));
   const choice =
     cluster &&
     placeQuestion({ workspace: analysis, cluster, plan: analysis.plans.get(cluster) }, unknownPlace);

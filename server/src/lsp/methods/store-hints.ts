@@ -3,8 +3,7 @@
 import type { InlayHint } from 'vscode-languageserver';
 import { groupBy } from '#core/base';
 import { maxHintColumns } from '#core/commands';
-import { isIn } from '#core/input';
-import { toRange } from '../convert';
+import { rangeIn } from '../convert';
 import type { DocumentAnalysis, OpenDocument } from '../documents/document';
 import { fitTitle } from '../lenses/lens-line';
 import { languageOf, type Session } from '../session';
@@ -18,7 +17,7 @@ export async function storeHintsOf(
   document: OpenDocument,
   reading: DocumentAnalysis,
 ): Promise<readonly InlayHint[]> {
-  const { clusters, lines, hasSyntaxError } = reading;
+  const { clusters, analysis, hasSyntaxError } = reading;
   if (hasSyntaxError || !clusters.some(({ running }) => running?.state.stores)) return [];
   const { path, revision } = document;
   const language = languageOf(session, document.uri);
@@ -26,13 +25,13 @@ export async function storeHintsOf(
     const found = await session.jobRunner.run({ job: 'storeHints', params: { path, language }, document });
     if (found === undefined || document.revision !== revision) return [];
     const byLine = groupBy(
-      clusters.flatMap(({ instances }) => instances.filter(({ head }) => isIn(head, path))),
-      ({ head }) => toRange(head, lines).start.line,
+      clusters.flatMap(({ instances }) => instances),
+      ({ head }) => rangeIn(path, head, analysis)?.start.line,
     );
     return [...byLine].flatMap(([line, instances]) => {
       const own = found.filter(({ subject }) => instances.some(({ id }) => id === subject));
       const [worst] = own;
-      if (worst === undefined) return [];
+      if (worst === undefined || line === undefined) return [];
       const labels = instances.length > 1 ? worst.labels : worst.unnamedLabels;
       return hintAfter(
         document,

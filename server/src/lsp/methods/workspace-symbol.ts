@@ -1,6 +1,6 @@
 import type { SymbolInformation, WorkspaceSymbolParams } from 'vscode-languageserver';
 import { sanitizeLine } from '#core/base';
-import { toRange } from '../convert';
+import { rangeIn } from '../convert';
 import { SymbolKind } from '../protocol-values';
 import type { Session } from '../session';
 
@@ -12,14 +12,16 @@ export function workspaceSymbols(session: Session, { query }: WorkspaceSymbolPar
   const lowerQuery = query.toLowerCase();
   const symbols: SymbolInformation[] = [];
   for (const document of session.documents.all()) {
-    const { clusters, lines } = session.documents.read(document);
+    const { clusters, analysis } = session.documents.read(document);
     for (const { instances, name: clusterName } of clusters) {
       const containerName = sanitizeLine(clusterName);
       for (const { id, role, name, head: instancePlace } of instances) {
         if (symbols.length === maxSymbols) return symbols;
         const title = sanitizeLine([id, role, name?.value ?? ''].filter((part) => part !== '').join(' '));
-        if (instancePlace.block.path !== document.path || !title.toLowerCase().includes(lowerQuery)) continue;
-        const location = { uri: document.uri, range: toRange(instancePlace, lines) };
+        const range =
+          title.toLowerCase().includes(lowerQuery) && rangeIn(document.path, instancePlace, analysis);
+        if (!range) continue;
+        const location = { uri: document.uri, range };
         symbols.push({ name: title, kind: SymbolKind.Object, location, containerName });
       }
     }

@@ -5,8 +5,8 @@
 
 import type { CancellationToken } from 'vscode-languageserver';
 import { type Language, render, sanitizeLine } from '#core/base';
-import { clustersIn, type ListedCluster, unusableVerdict } from '#core/commands';
-import { type Cluster, clusterId, isDescribedIn } from '#core/input';
+import { type ListedCluster, unusableVerdict } from '#core/commands';
+import { type Cluster, clusterId, isDescribedIn, writtenPath } from '#core/input';
 import { type SimulateResult, statusMarks } from '#core/model';
 import { resolvePath } from '#core/workspace';
 import type {
@@ -20,9 +20,10 @@ import type {
 import type { OpenDocument } from '../documents/document';
 import { languageOf, type Session } from '../session';
 import { matchesIdOrName } from '../work/failure';
+import { isReplaced, listedIn } from '../work/overview/rows';
 import type { TakeDownsJobParams } from '../work/take-downs';
 import type { TreeJobParams } from '../work/tree';
-import { withListedFile } from './listed-file';
+import { overlaysIn, withListedFile } from './listed-file';
 import { fileUrisByPath } from './report';
 import { scenarioFileChoices } from './scenario-choices';
 import { LastAnswers } from './while-unchanged';
@@ -60,7 +61,7 @@ async function clustersOf(
   const reading = documents.read(document);
   const language = languageOf(session, uri);
   const { analysis } = reading;
-  const unusable = clustersIn(analysis).filter((one) => one.path === path && one.problem !== undefined);
+  const unusable = listedIn(path, analysis).filter(({ problem }) => problem !== undefined);
   const scenarioVerdicts = { ...earlierVerdicts };
   let hasUnjudged = false;
 
@@ -104,7 +105,7 @@ async function clustersOf(
 
   const listedClusters: WorkspaceCluster[] = [];
   for (const [index, cluster] of reading.clusters.entries()) {
-    if (!isComplete(cluster) || cluster.path !== path) continue;
+    if (!isComplete(cluster) || writtenPath(cluster.path) !== path || isReplaced(cluster, analysis)) continue;
     const tree = withTrees ? await treeOf(cluster, index) : undefined;
     listedClusters.push({
       uri,
@@ -123,6 +124,7 @@ async function clustersOf(
       ),
     ],
     files: urisByPath,
+    ...overlaysIn(analysis, urisByPath),
     ...(withTrees && { judged: scenarioVerdicts, hasUnjudged }),
   };
 }

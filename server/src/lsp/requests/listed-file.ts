@@ -1,11 +1,13 @@
 /** Reads a file of the workspace for the side bar and for the page of all clusters, whether or not it is open. */
 
-import { analyse } from '#core/check';
+import { type Analysis, analyse } from '#core/check';
 import { clustersIn, type ListedCluster } from '#core/commands';
+import { mayHaveDeliveries } from '#core/input';
 import { nameOf, planPath } from '#core/workspace';
 import type { ClustersAnswer } from '../../protocol/clusters';
 import type { OpenDocument } from '../documents/document';
 import { resolveUri } from '../documents/neighbours';
+import { dispatchEvent } from '../events';
 import { languageOf, type Session } from '../session';
 
 interface Uses<T> {
@@ -25,6 +27,11 @@ export async function withListedFile<T>(
   if (documents.get(uri) === undefined) await settings.fetch(uri);
   const use = async (document: OpenDocument) => {
     if (documents.read(document).kind === 'none') return undefined;
+    if (mayHaveDeliveries(document.getText()) && documents.addDeliveries(document))
+      dispatchEvent(session, {
+        kind: 'companion-changed',
+        neighbour: { uri, path: document.path, named: false },
+      });
     const files = document.inputFiles.map(({ path }) => [path, documents.uriAt(path) ?? uri]);
     return { answer: await recognised(document, Object.fromEntries(files)) };
   };
@@ -39,4 +46,13 @@ export async function withListedFile<T>(
     { language: languageOf(session, uri), withoutRules: true },
   );
   return other(clustersIn(analysis), Object.fromEntries(uris.map((one) => [documents.pathOf(one), one])));
+}
+
+/** Returns the field of an answer that names the overlays among the files. */
+export function overlaysIn(
+  { layering }: Analysis,
+  files: ClustersAnswer['files'],
+): Pick<ClustersAnswer, 'overlays'> {
+  const overlays = [...new Set(layering?.overlays.flatMap(({ layer }) => files[layer.path] ?? []))];
+  return overlays.length > 0 ? { overlays } : {};
 }

@@ -1,8 +1,8 @@
 /** This module locates the plan file of a document's cluster, and drafts one if it is missing. */
 
 import { planDraft } from '#core/generate';
-import { type Cluster, isDescribedIn, withPlanKey } from '#core/input';
-import { isAnswerable, planPath } from '#core/workspace';
+import { type Cluster, filesOf, savedPath, withPlanKey } from '#core/input';
+import { borrowedPlanPath, isAnswerable, planPath } from '#core/workspace';
 import type { NewPlanAnswer, NewPlanParams } from '../../protocol/requests';
 import type { DocumentAnalysis, OpenDocument } from '../documents/document';
 import { resolveUri } from '../documents/neighbours';
@@ -17,8 +17,8 @@ export function newPlan(session: Session, { uri, key }: NewPlanParams): NewPlanA
   if (document === undefined) return null;
   const file = planFileOf(session, document, session.documents.read(document));
   if (file === undefined) return null;
-  const { cluster, uri: planFileUri, text: existingText } = file;
-  const text = existingText ?? planDraft(cluster, languageOf(session, uri));
+  const { cluster, uri: planFileUri, text: existingText, baseText } = file;
+  const text = existingText ?? baseText ?? planDraft(cluster, languageOf(session, uri));
   const focus = typeof key === 'string' ? withPlanKey(text, key) : undefined;
   return {
     uri: planFileUri,
@@ -27,19 +27,29 @@ export function newPlan(session: Session, { uri, key }: NewPlanParams): NewPlanA
   };
 }
 
-/** Returns a document's cluster and its plan file. `text` is undefined if the plan does not exist yet. */
+/**
+ * Returns a document's cluster and its plan file. `text` is undefined if the plan does not exist yet. An overlay may have
+ * its base's until then, and `baseText` is what its own must begin as.
+ */
 export function planFileOf(session: Session, document: OpenDocument, reading: DocumentAnalysis) {
   const cluster = firstPlannableCluster(reading);
   if (cluster === undefined) return undefined;
   // Prefer the path of the plan that the analysis found. If several manifests describe the cluster, it may be beside
   // any of them.
   const plan = reading.analysis.plans.get(cluster);
-  const topology = isDescribedIn(cluster, document.path) ? document.path : cluster.path;
-  const path = plan?.path ?? planPath(topology);
-  const uri = session.documents.uriAt(path) ?? planUriAt(session, path);
+  const topology = filesOf(cluster).map(savedPath).includes(document.path)
+    ? document.path
+    : savedPath(cluster.path);
+  const borrowed = borrowedPlanPath({ cluster, plan });
+  const path = borrowed ? planPath(cluster.path) : (plan?.path ?? planPath(topology));
+  const uri =
+    session.documents.uriAt(path) ??
+    planUriAt(session, path) ??
+    (cluster.overlay && uriBeside(session, path));
+  const baseText = borrowed && knownTextAt(session, borrowed)?.replace(/^\ufeff/, '');
   return uri === undefined
     ? undefined
-    : { cluster, plan, topology, path, uri, text: knownTextAt(session, path) };
+    : { cluster, plan, topology, path, uri, text: knownTextAt(session, path), baseText };
 }
 
 export type NewPlanFile = NonNullable<ReturnType<typeof planFileOf>>;

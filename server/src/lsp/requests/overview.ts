@@ -12,7 +12,7 @@ import type {
 } from '../../protocol/clusters';
 import { workspacePage } from '../../report/all-clusters/workspace-page';
 import { languageOf, type Session, sessionLanguage } from '../session';
-import { withListedFile } from './listed-file';
+import { overlaysIn, withListedFile } from './listed-file';
 import { LastAnswers } from './while-unchanged';
 
 const lastRows = new LastAnswers<readonly string[]>();
@@ -29,7 +29,9 @@ export function overviewRows(
       const rows = await lastRows.whileUnchanged(session, document, params, () =>
         session.jobRunner.run({ job: 'overviewRows', params, document, token }),
       );
-      return rows === undefined ? null : { rows, files };
+      return rows === undefined
+        ? null
+        : { rows, files, ...overlaysIn(session.documents.read(document).analysis, files) };
     },
     // Such a row has no figures, so it needs no worker.
     other: (listed, files) => ({

@@ -1,10 +1,10 @@
 import { changeBetween, formatIn } from '#core/base';
 import { answerForm, eventIndexOf } from '#core/generate';
-import { clusterId } from '#core/input';
 import type { PlanFormAnswer, PlanFormParams } from '../../protocol/plan-form';
 import { eventFormTitle, formTitle, planFormPage } from '../../report/plan-form';
 import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
+import { clustersWithId } from '../work/document-clusters';
 import { editAnswer } from './actions/target';
 import { canReadHistory } from './import';
 import { planFileOf } from './new-plan';
@@ -31,14 +31,7 @@ export function planForm(
   if (document === undefined) return { message: format(messages.saveWhole) };
   const reading = session.documents.read(document);
   const { analysis } = reading;
-  // Also search the other analysed files. The document may be a scenario, whose cluster is defined in a topology file.
-  const allClusters = [...reading.clusters, ...analysis.clusters];
-  const clusterReading = {
-    ...reading,
-    clusters: allClusters.filter(
-      (one) => wantedClusterId === undefined || clusterId(one) === wantedClusterId,
-    ),
-  };
+  const clusterReading = { ...reading, clusters: clustersWithId(analysis, document.path, wantedClusterId) };
   const plan = writablePlan(planFileOf(session, document, clusterReading), clusterReading, language);
   if ('message' in plan) return plan;
   const { file, before: currentText } = plan;

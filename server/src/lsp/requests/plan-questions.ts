@@ -77,7 +77,10 @@ export function writablePlan(
   const before = file.text?.replace(/^\ufeff/, '');
   if (before !== undefined && isBrokenPlan(before))
     return { message: format(messages.broken, { path: file.path }) };
-  const text = before ?? `# ${format(messages.title, { name: file.topology.split('/').at(-1) ?? '' })}\n`;
+  const text =
+    before ??
+    file.baseText ??
+    `# ${format(messages.title, { name: file.topology.split('/').at(-1) ?? '' })}\n`;
   return { file, before, text };
 }
 

@@ -21,6 +21,16 @@ export async function report(
 ): Promise<ReportPage | null> {
   const document = session.documents.get(params.uri);
   if (document === undefined) return noReport(session, params.uri, 'the document is not open');
+  return reportOf(session, document, params, token);
+}
+
+/** Works like `report`, also for a file that is not open. */
+export async function reportOf(
+  session: Session,
+  document: OpenDocument,
+  params: ReportParams & ProposalParams & FoldParams,
+  token: CancellationToken,
+): Promise<ReportPage | null> {
   const title = translate(progressTexts.report, languageOf(session, document.uri));
   const builtReport = await withProgress(session, { title, params, token }, (...jobControl) =>
     makeReport(session, document, jobControl, {

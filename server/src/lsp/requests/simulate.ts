@@ -7,6 +7,7 @@
 import type { CancellationToken } from 'vscode-languageserver';
 import { asMap, find, joinList, type Language, message, punctuation, render } from '#core/base';
 import { scenarioAnnotations } from '#core/editor';
+import { writtenPath } from '#core/input';
 import { formatOutcome, partNames, type SimulateResult } from '#core/model';
 import { composeScreen, simulateSummary } from '#core/present';
 import { type FoldParams, readFolds } from '../../protocol/report-page';
@@ -216,7 +217,7 @@ function verdictOf(
   { documents }: Session,
   { verdict, expect, path }: SimulateResult,
 ): Partial<SimulateAnswer> {
-  const topology = documents.uriAt(path);
+  const topology = documents.uriAt(writtenPath(path));
   return {
     sentence: verdict.sentence,
     ok: verdict.ok,

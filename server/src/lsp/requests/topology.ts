@@ -1,6 +1,7 @@
+import { writtenPath } from '#core/input';
 import type { TopologyAnswer, TopologyParams } from '../../protocol/topology';
 import type { Session } from '../session';
-import { clustersOfDocument } from '../work/document-clusters';
+import { clustersOfDocument, overlaysOfDocument } from '../work/document-clusters';
 
 /** Answers `regionwise/topology`: returns the URI of the topology file to which a document belongs. */
 export function findTopology({ documents }: Session, { uri }: TopologyParams): TopologyAnswer {
@@ -13,7 +14,7 @@ export function findTopology({ documents }: Session, { uri }: TopologyParams): T
   const { file } = document;
   const scenario = file?.read.scenario;
   const path = (scenario && documents.topologies(document)[0]?.path) ?? document.path;
-  const [cluster] = clustersOfDocument(analysis, path);
-  const topologyUri = cluster && documents.uriAt(scenario === undefined ? cluster.path : path);
+  const [cluster] = [...clustersOfDocument(analysis, path), ...overlaysOfDocument(analysis, path, 0)];
+  const topologyUri = cluster && documents.uriAt(scenario === undefined ? writtenPath(cluster.path) : path);
   return topologyUri === undefined ? null : { uri: topologyUri };
 }

@@ -4,7 +4,7 @@ import { maxHorizonMonths, type WantedFor } from '#core/commands';
 import { whatIfKeys } from '#core/generate';
 import { type Cluster, clusterId } from '#core/input';
 import { remedyKinds } from '#core/model';
-import { filesAbout, openIn, planPath } from '#core/workspace';
+import { filesAbout, openIn, overlaySources, planPath } from '#core/workspace';
 import {
   designStages,
   hopsStage,
@@ -18,6 +18,7 @@ import { readBoughtVersion } from '../documents/deployed';
 import type { DocumentAnalysis, OpenDocument } from '../documents/document';
 import { fileHasSyntaxError } from '../documents/syntax-error';
 import { languageOf, type Session } from '../session';
+import { clustersWithId } from '../work/document-clusters';
 import type { Alternatives } from '../work/proposal/alternatives';
 import type { Tried } from '../work/proposal/tried';
 import { canReadHistory } from './import';
@@ -58,7 +59,12 @@ export async function whatIf(
   const language = languageOf(session, uri);
   const reading = session.documents.read(document);
   if (token.isCancellationRequested) return null;
-  const validated = validateWhatIf(reading, clusterIn(reading, wantedClusterId), values, language);
+  const validated = validateWhatIf(
+    reading,
+    clustersWithId(reading.analysis, document.path, wantedClusterId)[0],
+    values,
+    language,
+  );
   if ('problem' in validated) return validated;
   const { cluster, wanted } = validated;
   const clusterParams = { path: cluster.path, language, cluster: clusterId(cluster) };
@@ -96,10 +102,6 @@ export async function whatIf(
   return (await keptAnswers.answer(reading, jobParams, compute)) ?? null;
 }
 
-function clusterIn({ clusters, analysis }: DocumentAnalysis, id: string | undefined): Cluster | undefined {
-  return [...clusters, ...analysis.clusters].find((one) => id === undefined || clusterId(one) === id);
-}
-
 /** Validates the proposal of a report or a simulation, if it has one. */
 export function validateTried(
   session: Session,
@@ -111,7 +113,7 @@ export function validateTried(
   const language = languageOf(session, document.uri);
   const validated = validateWhatIf(
     reading,
-    clusterIn(reading, proposal.cluster),
+    clustersWithId(reading.analysis, document.path, proposal.cluster)[0],
     proposal.wanted ?? {},
     language,
   );
@@ -131,7 +133,11 @@ export function validateWhatIf(
   language: Language,
 ): { readonly cluster: Cluster; readonly wanted: WantedFor } | { readonly problem: string } {
   const format = formatIn(language);
-  const clusterPaths = cluster && [...filesAbout(cluster, analysis), planPath(cluster.path)];
+  const clusterPaths = cluster && [
+    ...filesAbout(cluster, analysis),
+    ...overlaySources(cluster, analysis),
+    planPath(cluster.path),
+  ];
   // Look for a syntax error in the cluster's files. If the cluster no longer exists, look only in the document itself.
   // (`file.companion` is true for the document's related files.)
   const brokenFile = analysis.files.find(

@@ -3,7 +3,7 @@
 import { type Pair, parseTomlText, remembered, render } from '#core/base';
 import { clusterErrors } from '#core/check';
 import type { Cluster, Plan } from '#core/input';
-import { ignoredValues, unreadFiles, type Workspace } from '#core/workspace';
+import { ignoredValues, overlayNotes, unreadFiles, type Workspace } from '#core/workspace';
 
 /** The number of answers that a cache of the side bar keeps. With fewer than it has clusters, each showing starts anew. */
 export const keptClusters = 64;
@@ -23,6 +23,7 @@ export function checkedCacheKey(cluster: Cluster, workspace: Workspace, request:
   const faults = [
     ...clusterErrors(cluster, workspace).map(({ code }) => code),
     ...unreadFiles(cluster, workspace).map(({ reason }) => render(reason, 'en')),
+    ...overlayNotes(cluster, workspace).map((note) => render(note, 'en')),
     // An answer names these by their lines, which the key of the plan omits.
     ...ignoredValues(cluster, workspace).map(({ line }) => line),
   ];

@@ -7,6 +7,7 @@ import { type DifferencePhrase, phrasesOf } from '#core/answers';
 import { render, rendered } from '#core/base';
 import type { Analysis } from '#core/check';
 import { type ChangeFiles, changing, type DeployedVersion, openProposal, priceTag } from '#core/commands';
+import { writtenPath } from '#core/input';
 import { differenceIn, type InputFile, withNeighbours } from '#core/workspace';
 import type { JobParams } from './job-params';
 
@@ -90,5 +91,5 @@ function sidesOf({ path, today, wanted }: ChangeJobParams): ChangeFiles {
 
 /** Returns the deployed files of the document at `path`. */
 export function deployedVersionOf(path: string, deployed: DeployedFiles): DeployedVersion {
-  return 'files' in deployed ? deployed : { files: withNeighbours(path, deployed.folder) };
+  return 'files' in deployed ? deployed : { files: withNeighbours(writtenPath(path), deployed.folder) };
 }

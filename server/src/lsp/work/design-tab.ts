@@ -4,6 +4,7 @@ import { render, toEnd } from '#core/base';
 import type { Analysis } from '#core/check';
 import { comparingVersions, editedVersion, networkSheetOf, sheetOf } from '#core/commands';
 import { machinesToPlace, nextChoices, reshapeChoices, type Wanted } from '#core/generate';
+import { writtenPath } from '#core/input';
 import { describeCluster } from '#core/model';
 import { followedRequestOf } from '#core/present';
 import { type DesignStage, hopsStage, type PlanView } from '../../protocol/what-if';
@@ -49,7 +50,13 @@ export function* designTab(
   if (stage === hopsStage) return { html: hopsPart(followed(), view).text };
   const versions = [...columns.map(({ version }) => version), ...edited];
   const options = { language, today: analysis.today };
-  const comparison = yield* comparingVersions(path, { ok: true, result: today }, versions, options, stage);
+  const comparison = yield* comparingVersions(
+    writtenPath(path),
+    { ok: true, result: today },
+    versions,
+    options,
+    stage,
+  );
   const subtitles = [undefined, ...columns.map(({ subtitle }) => subtitle)];
   if (form === undefined)
     return { html: comparePage(comparison, { ...options, subtitles: [...subtitles, titles.join(' · ')] }) };

@@ -8,6 +8,7 @@ import { findingCost, findingLoss } from './hints/finding-loss';
 import { storeHints } from './hints/store-hints';
 import { importInto } from './import';
 import { lossVerdict } from './loss-verdict';
+import { overlayVerdicts } from './overview/overlays';
 import { overviewRows } from './overview/rows';
 import { plan } from './plan';
 import { proposalChanges } from './proposal/changes';
@@ -53,6 +54,7 @@ export const jobs = {
   buttonChanges,
   tree,
   overviewRows,
+  overlayVerdicts,
   whatIf,
   remedies,
   purchasePlan,

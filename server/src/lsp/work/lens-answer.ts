@@ -1,12 +1,20 @@
-import { type Language, render, translate } from '#core/base';
+import { type Language, render, tr, translate } from '#core/base';
 import type { Analysis } from '#core/check';
 import { unusableVerdict } from '#core/commands';
 import type { Cluster } from '#core/input';
 import { type OutcomeStatus, statusMarks } from '#core/model';
 import { inlineMarkdown } from '#core/present';
-import { blockingUnreadFile, openIn, templateRefusal, unreadHeadlines } from '#core/workspace';
+import {
+  blockingUnreadFile,
+  openIn,
+  overlayProblemOf,
+  templateRefusal,
+  unreadHeadlines,
+} from '#core/workspace';
 import type { ReportPlace } from '../../protocol/report-place';
 import { messages } from '../messages';
+
+const notBuilt = tr('The overlay cannot be built');
 
 /** An answer in the form that a lens and its hover show. */
 export interface LensAnswer {
@@ -32,8 +40,9 @@ export function refusalLensAnswer(
   const sentence = render(problem, language);
   const unreadableFile = blockingUnreadFile(cluster, analysis);
   const { status } = unusableVerdict({ cluster, path: cluster.path }, analysis, language);
-  const title =
-    unreadableFile === undefined
+  const title = overlayProblemOf(cluster, analysis)
+    ? `${statusMarks[status]} ${translate(notBuilt, language)}`
+    : unreadableFile === undefined
       ? translate(templateRefusal(cluster, analysis) ? messages.notFilledIn : messages.tooLarge, language)
       : `${statusMarks[status]} ${render(unreadHeadlines(unreadableFile)[0], language)}`;
   return {

@@ -31,6 +31,7 @@ function isAutomatic(job: JobName): boolean {
   return [
     'verdict',
     'survival',
+    'overlayVerdicts',
     'plan',
     'difference',
     'costs',

@@ -1,5 +1,5 @@
 import { joinList, type Language, message, render, tr } from '#core/base';
-import type { Cluster } from '#core/input';
+import { type Cluster, writtenPath } from '#core/input';
 
 const messages = {
   scaleOut: tr(
@@ -22,5 +22,8 @@ export function fragmentOnlyProblem(clusters: readonly Cluster[], language: Lang
   if (first === undefined || clusters.some(({ fragment }) => !fragment)) return undefined;
   const { kind, path, missing } = first;
   const template = messages[kind === 'tiup-scale-out' ? 'scaleOut' : missing.length > 0 ? 'lacks' : 'patch'];
-  return render(message(template, { path, missing: joinList(missing, language) }), language);
+  return render(
+    message(template, { path: writtenPath(path), missing: joinList(missing, language) }),
+    language,
+  );
 }

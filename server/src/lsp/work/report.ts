@@ -3,9 +3,10 @@
 import { firstSyntaxError, type Language, remembered, render, syntaxRefusal, translate } from '#core/base';
 import type { Analysis } from '#core/check';
 import { addingOverview, pendingProposal, reporting, report as wholeReport } from '#core/commands';
-import { clusterId, filesOf } from '#core/input';
+import { judgedClusters } from '#core/editor';
+import { clusterId, writtenPath } from '#core/input';
 import type { ClusterReport, ReportData, SimulateResult } from '#core/model';
-import { filesAbout, planPath, proposalOf } from '#core/workspace';
+import { filesAbout, overlaySources, planPath, proposalOf } from '#core/workspace';
 import type { BrokenFile } from '../../protocol/report-page';
 import type { ReportTab, ShownSimulations } from '../../protocol/requests';
 import { failsParts } from '../../protocol/run-name';
@@ -14,6 +15,7 @@ import { reportPage } from '../../report/page';
 import { version } from '../../version';
 import { messages } from '../messages';
 import { type DeployedFiles, deployedVersionOf } from './change';
+import { isNamedBy } from './document-clusters';
 import { chosenFailure } from './down-parts';
 import type { JobParams } from './job-params';
 import { LruCache } from './lru-cache';
@@ -83,7 +85,7 @@ export function* report(
     tried,
   }: ReportJobParams,
 ): Generator<unknown, BuiltReport> {
-  const title = `${translate(messages.report, language)} · ${path.split('/').at(-1)}`;
+  const title = `${translate(messages.report, language)} · ${titleOf(path, analysis)}`;
   const dataOf = (one: Analysis) =>
     reportCacheOf(one).getOrCompute(title, function* () {
       const data = yield* reporting({ ...one, language }, { title, madeBy: { version } });
@@ -102,8 +104,8 @@ export function* report(
         section && { id: section.id, cluster: section, titles: proposal.titles, wanted: tried.wanted };
   const simulated = proposal?.analysis ?? analysis;
   const isPending = ({ id, path: clusterPath, size }: ClusterReport) => {
-    const cluster = analysis.clusters.find(
-      (one) => clusterId(one) === id && filesOf(one).includes(clusterPath),
+    const cluster = judgedClusters(analysis).find(
+      (one) => clusterId(one) === id && isNamedBy(one, clusterPath),
     );
     // A standalone page cannot ask for the order later.
     if (cluster === undefined || size === undefined || links !== undefined) return false;
@@ -117,21 +119,25 @@ export function* report(
     clusters: ofFiles.clusters.map((one) => ({ ...one, hasPendingOrder: isPending(one) })),
   };
   const options = { tab, folds, proposed, ...(links && { hrefOf: (file: string) => links[file] }) };
-  const shownClusters = analysis.clusters.filter((one) =>
-    data.clusters.some(({ id, path }) => id === clusterId(one) && filesOf(one).includes(path)),
+  const shownClusters = judgedClusters(analysis).filter((one) =>
+    data.clusters.some(({ id, path }) => id === clusterId(one) && isNamedBy(one, path)),
   );
   // Add the plan's path explicitly, because `filesAbout` omits a plan that could not be read at all.
   const paths = [
-    ...new Set(shownClusters.flatMap((one) => [...filesAbout(one, analysis), planPath(one.path)])),
+    ...new Set(
+      shownClusters.flatMap((one) => [
+        ...filesAbout(one, analysis).map(writtenPath),
+        ...overlaySources(one, analysis),
+        planPath(one.path),
+      ]),
+    ),
   ];
   const pageInfo = { title, paths, broken: brokenFile(analysis, [path, ...paths], language) };
   if (requestedRuns?.operation === 'maintenance') {
     const planned = yield* planMaintenance(analysis, { ...requestedRuns, path, language });
     if ('problem' in planned) return { ...pageInfo, html: '', maintenance: planned };
     const { cluster, result } = planned;
-    const report = data.clusters.find(
-      (one) => one.id === clusterId(cluster) && filesOf(cluster).includes(one.path),
-    );
+    const report = data.clusters.find((one) => one.id === clusterId(cluster) && isNamedBy(cluster, one.path));
     const maintenance = report && { report, result, chosen: chosenStop(cluster, requestedRuns, language) };
     return {
       ...pageInfo,
@@ -141,14 +147,14 @@ export function* report(
   }
   if (resultJson === undefined) return { ...pageInfo, html: reportPage(data, options) };
   const result: SimulateResult = JSON.parse(resultJson);
-  const cluster = simulated.clusters.find(
-    (one) => clusterId(one) === simulatedClusterId && one.path === result.path,
+  const cluster = judgedClusters(simulated).find(
+    (one) => clusterId(one) === simulatedClusterId && isNamedBy(one, result.path),
   );
   if (cluster === undefined) return { ...pageInfo, html: reportPage(data, options) };
   const comparedResult =
     comparedJson === undefined ? undefined : (JSON.parse(comparedJson) as SimulateResult);
   const withRuns = (one: ClusterReport) =>
-    one.id === simulatedClusterId && filesOf(cluster).includes(one.path)
+    one.id === simulatedClusterId && isNamedBy(cluster, one.path)
       ? { ...one, simulations: [result], ...(comparedResult && { compared: comparedResult }) }
       : one;
   const { sentence, ok } = result.verdict;
@@ -178,7 +184,7 @@ export function* report(
         analysis,
         cluster,
         result,
-        result.scenario === undefined ? path : result.path,
+        result.scenario === undefined ? path : writtenPath(cluster.path),
         language,
       ),
     },
@@ -187,11 +193,22 @@ export function* report(
 
 /** Builds the report as a page to save. It has the remedies, and no links to files, because it may be saved anywhere. */
 export function* savedReport(analysis: Analysis, { path, language }: JobParams): Generator<unknown, string> {
-  const title = `${translate(messages.report, language)} · ${path.split('/').at(-1)}`;
+  const title = `${translate(messages.report, language)} · ${titleOf(path, analysis)}`;
   yield;
   return reportPage(wholeReport({ ...analysis, language }, { title, madeBy: { version } }), {
     hrefOf: () => undefined,
   });
+}
+
+/** The files of all overlays tend to have the same names, so their folder is added. */
+function titleOf(path: string, analysis: Analysis): string {
+  const isOverlay = analysis.clusters.some(
+    ({ overlay }) => overlay?.ownFiles.includes(path) && !overlay.bases.includes(path),
+  );
+  return path
+    .split('/')
+    .slice(isOverlay ? -2 : -1)
+    .join('/');
 }
 
 function brokenFile(

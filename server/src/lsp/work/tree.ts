@@ -2,12 +2,12 @@ import { type Language, sanitizeLine } from '#core/base';
 import { type Analysis, errorsFirst } from '#core/check';
 import { machineSurvival } from '#core/commands';
 import { clusterTree, type TreeOptions } from '#core/editor';
-import { type Cluster, isIn } from '#core/input';
+import type { Cluster } from '#core/input';
 import { type AnswerOutcome, describeCluster, formatOutcome, type Headline, statusMarks } from '#core/model';
 import { openIn } from '#core/workspace';
 import type { TreeRow } from '../../protocol/clusters';
 import type { ReportPlace } from '../../protocol/report-place';
-import { toRange } from '../convert';
+import { rangeIn } from '../convert';
 import { answerCacheKey, keptClusters } from './cache-key';
 import { clustersOfDocument } from './document-clusters';
 import { LruCache } from './lru-cache';
@@ -23,17 +23,14 @@ export interface TreeJobParams
  */
 export function* tree(analysis: Analysis, params: TreeJobParams): Generator<unknown, TreeRow | undefined> {
   const { path } = params;
-  const { plans, lines } = analysis;
+  const { plans, lines, files } = analysis;
   const cluster = clustersOfDocument(analysis, path)[params.cluster];
-  const lineIndex = lines.get(path);
-  if (cluster === undefined || lineIndex === undefined) return undefined;
+  if (cluster === undefined) return undefined;
   // Read the places before the first `yield`. Another job may then analyse a newer text, which changes their offsets.
-  const start = isIn(cluster.place, path)
-    ? toRange(cluster.place, lineIndex).start
-    : { line: 0, character: 0 };
+  const start = rangeIn(path, cluster.place, analysis)?.start ?? { line: 0, character: 0 };
   const children = !openIn(analysis, cluster).ok
     ? []
-    : clusterTree(cluster, plans.get(cluster), { ...params, lines });
+    : clusterTree(cluster, plans.get(cluster), { ...params, lines, files });
   const overall = yield* verdict(analysis, params, 'simulation');
   if (overall === undefined) return undefined;
   const { status, titles, headline, other, isAboutSurvival } = overall;

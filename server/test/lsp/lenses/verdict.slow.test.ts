@@ -69,10 +69,10 @@ tikv_servers: [${each('{ host: 10.0.#.1, config: { server.labels: { zone: z#, ho
 
   for (const [patches, title] of [
     ['', /^✓ Base only: Survives/],
-    ['patches: [{path: p.json, target: {kind: TidbCluster}}]', /^\? Base only: run kubectl kustomize$/],
-    ['patches: [{path: small.yaml}]', /^\? Base only: run kubectl kustomize$/],
+    ['patches: [{path: p.json, target: {kind: TidbCluster}}]', /^[✕?] The overlay cannot be built$/],
+    ['patches: [{path: small.yaml}]', /^✕ .*stops service/],
   ] as const)
-    it(`says that it describes a Kustomize base with ${patches || 'no patches'}`, async () => {
+    it(`judges the manifest of a kustomization with ${patches || 'no patches'}`, async () => {
       const text = readFileSync('server/test/acceptance/survive/patch-forms-1/base/cluster.yaml', 'utf8');
       const files = new Map([['file:///base/kustomization.yaml', `resources: [db.yaml]\n${patches}`]]);
       if (patches.includes('small'))
@@ -85,7 +85,7 @@ tikv_servers: [${each('{ host: 10.0.#.1, config: { server.labels: { zone: z#, ho
     });
 
   for (const path of ['db/app/flux.yaml', 'db/ks.yaml'])
-    it(`says that it leaves out the patch of Flux in ${path}`, async () => {
+    it(`names the overlay that has the patch of Flux in ${path}`, async () => {
       const read = (name: string) =>
         readFileSync(`server/test/acceptance/survive/gitops-patch-1/${name}`, 'utf8');
       const flux = read('fleet/live/ledger.yaml').replace('apps/ledger', 'db/app');
@@ -94,7 +94,7 @@ tikv_servers: [${each('{ host: 10.0.#.1, config: { server.labels: { zone: z#, ho
       const [lens = {}] = await client.ask<CodeLens[]>('textDocument/codeLens', manifest);
       assert.match(
         (await client.request<CodeLens>('codeLens/resolve', lens)).command?.title ?? '',
-        /Base only/,
+        /^Base of ✕ \w+$/,
       );
       await client.stop();
     });

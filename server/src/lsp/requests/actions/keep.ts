@@ -2,7 +2,8 @@
 
 import { tr, translate } from '#core/base';
 import type { Wanted } from '#core/generate';
-import { type Cluster, clusterId } from '#core/input';
+import { type Cluster, clusterId, savedPath } from '#core/input';
+import { nameOf } from '#core/workspace';
 import type { MaintenanceAction, ReportActionAnswer } from '../../../protocol/report-action';
 import { withNonce } from '../../../report/page';
 import { readAlternatives } from '../../documents/alternatives';
@@ -61,7 +62,7 @@ export async function saveMaintenanceAction(
 }
 
 function stemOf(path: string): string {
-  return path.slice(path.lastIndexOf('/') + 1).replace(/\.[^.]*$/, '');
+  return nameOf(savedPath(path)).replace(/\.[^.]*$/, '');
 }
 
 export function savedPage(path: string, kind: string, html: string): ReportActionAnswer {

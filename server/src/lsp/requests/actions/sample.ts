@@ -26,7 +26,7 @@ export function sampleAction(target: ActionTarget, { files }: SampleAction): Rep
   const sampled = sampledPlan(file, { path: file.path, text }, files, language);
   if (!sampled.ok) return { message: render(sampled.problem, language) };
   const note = render(sampled.result.note, language);
-  if (sampled.result.text === before) return { message: note };
+  if (sampled.result.text === (file.baseText ?? before)) return { message: note };
   const answer = editAnswer(target, [changeBetween(file.path, before, sampled.result.text)], texts);
   return 'edit' in answer ? { ...answer, words: { ...answer.words, note } } : answer;
 }

@@ -5,6 +5,7 @@ import type { Cluster } from '#core/input';
 import type { ActionEdit, ReportActionAnswer } from '../../../protocol/report-action';
 import type { DocumentAnalysis, OpenDocument } from '../../documents/document';
 import { whyNotEditable } from '../../documents/editable';
+import { ownChanges } from '../../documents/own-changes';
 import { documentChangesOf } from '../../documents/workspace-edit';
 import { messages as commonMessages } from '../../messages';
 import { type ProgressRequest, withProgress } from '../../progress';
@@ -68,11 +69,12 @@ export function runForButton<W extends JobName>(
  * created. The option `done` overrides the success message, and `open` overrides the label of the Open button.
  */
 export function editAnswer(
-  { session, reading, language }: Pick<ActionTarget, 'session' | 'reading' | 'language'>,
-  changes: readonly FileChange[],
+  { session, reading, cluster, language }: Pick<ActionTarget, 'session' | 'reading' | 'cluster' | 'language'>,
+  wanted: readonly FileChange[],
   { done, open }: { readonly done?: Template; readonly open?: Template } = {},
 ): ReportActionAnswer {
   const format = formatIn(language);
+  const changes = ownChanges(reading, wanted, cluster);
   const paths = changes.map(({ path }) => path);
   const refusal = whyNotEditable(reading.analysis, paths);
   if (refusal !== undefined) return { message: render(refusal, language) };

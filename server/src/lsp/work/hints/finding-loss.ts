@@ -1,6 +1,6 @@
 import { absolute } from '#core/base';
 import type { Analysis } from '#core/check';
-import { type FindingCost, findingCostOf, findingLossOf } from '#core/editor';
+import { type FindingCost, findingCostOf, findingLossOf, placeIn } from '#core/editor';
 import { clusterId } from '#core/input';
 import { openIn } from '#core/workspace';
 import { clustersOfDocument, hasVerdict } from '../document-clusters';
@@ -42,7 +42,10 @@ function findingIn(analysis: Analysis, { path, code, offset }: FindingLossParams
   // In a file with several clusters, the finding belongs to the last one that starts above it.
   const cluster =
     clusters.findLast(({ sections }) =>
-      sections.some(({ key }) => key.block.path === path && absolute(key).from <= offset),
+      sections.some(({ key }) => {
+        const written = placeIn(path, key, analysis);
+        return written !== undefined && absolute(written).from <= offset;
+      }),
     ) ?? clusters[0];
   return finding && cluster && openIn(analysis, cluster).ok ? { finding, cluster } : undefined;
 }

@@ -15,7 +15,7 @@ import {
 import { withScenarioInstances } from '#core/workspace';
 import type { OutcomeLine } from '../../../protocol/requests';
 import type { SectionLenses, StoryStep } from '../../../protocol/run-story';
-import { toRange } from '../../convert';
+import { rangeIn } from '../../convert';
 import { linesBetween } from '../../lenses/lens-rows';
 import { verdictHint } from '../../verdict-hint';
 
@@ -74,7 +74,7 @@ export function runInFiles(
     tooltip: format(messages.step, { name, sentence }),
     lines: outcomeLines(result, cluster.instances, language, step).flatMap(
       ({ head, entry, state, text, detail, down, cutOff }) =>
-        spansIn(analysis, head, entry).map(({ lastLine, ...start }) => ({
+        spansIn(analysis, cluster, head, entry).map(({ lastLine, ...start }) => ({
           ...start,
           text,
           hover: detail,
@@ -85,7 +85,7 @@ export function runInFiles(
         })),
     ),
     sections: (sections[step] ?? []).flatMap(({ section, titles }) =>
-      spansIn(analysis, section.key, section.place).map((span) => ({ ...span, titles })),
+      spansIn(analysis, cluster, section.key, section.place).map((span) => ({ ...span, titles })),
     ),
   }));
   const whole = formatOutcome(result.outcome);
@@ -93,7 +93,7 @@ export function runInFiles(
   const hint = verdictHint(fileAt(path)?.parsed.text ?? '', colourOf(result), text, whole);
   // The guess stands at the first section that it is about, unless the verdict has that line.
   const guessed = (result.likely ? guessedSections(cluster) : [])
-    .flatMap(({ key }) => spansIn(analysis, key))
+    .flatMap(({ key }) => spansIn(analysis, cluster, key))
     .find((span) => span.path !== path || span.line !== hint.line);
   const [guess, hover] = cluster.kubernetes
     ? [messages.pods, messages.listPods]
@@ -108,16 +108,19 @@ export function runInFiles(
   };
 }
 
-/** Returns the lines from one place to the end of another, or nothing if the file is unknown. */
+/** Returns the lines from one place to the end of another. An overlay gets none in its base, which others share. */
 export function spansIn(
-  { lines }: Analysis,
+  analysis: Analysis,
+  { overlay }: Cluster,
   from: Place,
   to = from,
 ): InFile<{ line: number; lastLine: number }>[] {
-  const index = lines.get(from.block.path);
-  if (index === undefined) return [];
-  const { first, last } = linesBetween(toRange(from, index), toRange(to, index));
-  return [{ path: from.block.path, line: first, lastLine: Math.max(first, last) }];
+  return (overlay?.ownFiles ?? [from.block.path]).flatMap((path) => {
+    const start = rangeIn(path, from, analysis);
+    if (start === undefined) return [];
+    const { first, last } = linesBetween(start, rangeIn(path, to, analysis) ?? start);
+    return { path, line: first, lastLine: Math.max(first, last) };
+  });
 }
 
 /** Returns the sections of the database that have a node whose zone is guessed. */

@@ -46,7 +46,7 @@ export function wavesInFiles(
   const { status } = outcome;
   const { lines, whileStopped } = waveLines(result, cluster.instances, language);
   const placed = ({ head, entry, state, text, details }: WaveLine) =>
-    spansIn(analysis, head, entry).map(({ lastLine, ...start }) => ({
+    spansIn(analysis, cluster, head, entry).map(({ lastLine, ...start }) => ({
       ...start,
       text,
       state,

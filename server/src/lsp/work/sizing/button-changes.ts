@@ -3,24 +3,33 @@
 import { type FileChange, render } from '#core/base';
 import { type Analysis, checkFixes, toFindingResult, withFindingsOf } from '#core/check';
 import { orderFix } from '#core/commands';
-import { clusterId } from '#core/input';
 import type { FixAction, OrderAction } from '../../../protocol/report-action';
 import { editsDigest, fixDigest } from '../../../report/acts/fix-digest';
+import { clustersWithId } from '../document-clusters';
 import type { JobParams } from '../job-params';
 
 /** Returns the button's changes, or none unless the files still produce exactly the edits whose hash is its `digest`. */
-// This job never yields, because during a pause, another job could change the offsets of the places.
+// biome-ignore lint/correctness/useYield: During a pause, another job could change the offsets of the places.
 export function* buttonChanges(
   analysis: Analysis,
   {
     action,
     cluster: id,
+    path,
   }: JobParams & { readonly action: FixAction | OrderAction; readonly cluster: string | undefined },
 ): Generator<unknown, readonly FileChange[]> {
-  if (action.kind === 'fix') return fixChanges(withFindingsOf(new Set([action.path]), analysis), action);
-  const cluster = analysis.clusters.find((one) => clusterId(one) === id);
+  if (action.kind === 'fix') return reportedFixChanges(analysis, action);
+  const [cluster] = id === undefined ? [] : clustersWithId(analysis, path, id);
   const order = cluster && orderFix(cluster, analysis);
   return order && editsDigest(order.fix) === action.digest ? order.changes : [];
+}
+
+/** In a line of its base, an overlay has other fixes than the base itself, so those are tried first. */
+function reportedFixChanges(analysis: Analysis, action: FixAction): readonly FileChange[] {
+  const ofOverlay = analysis.layering ? fixChanges(analysis, action) : [];
+  return ofOverlay.length > 0
+    ? ofOverlay
+    : fixChanges(withFindingsOf(new Set([action.path]), analysis), action);
 }
 
 function fixChanges(analysis: Analysis, { path, code, digest }: FixAction): readonly FileChange[] {
