@@ -39,7 +39,7 @@ export function isSame(first: YamlNode | undefined, second: YamlNode | undefined
   const [one, other] = [unlessNull(first), unlessNull(second)];
   if (one === other) return true;
   if (one?.kind === 'scalar' && other?.kind === 'scalar')
-    return one.text === other.text && typeOf(one) === typeOf(other);
+    return withoutLastBreak(one) === withoutLastBreak(other) && typeOf(one) === typeOf(other);
   if (one?.kind === 'sequence' && other?.kind === 'sequence')
     return (
       one.items.length === other.items.length &&
@@ -52,6 +52,9 @@ export function isSame(first: YamlNode | undefined, second: YamlNode | undefined
     return pair !== undefined && isSame(value, pair.value);
   });
 }
+
+/** Kustomize trims an inline patch. A string at its end thus loses the last line break, which must not count. */
+export const withoutLastBreak = ({ text }: ScalarNode) => (text.endsWith('\n') ? text.slice(0, -1) : text);
 
 export const typeOf = (scalar: ScalarNode) => resolveScalar(scalar, 'kubernetes').type;
 

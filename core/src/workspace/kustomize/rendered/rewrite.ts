@@ -26,7 +26,7 @@ import type {
 import { absolute, sourceOf } from '../../../base/text/tree/place';
 import { entries, find, resolve } from '../../../base/text/tree/walk';
 import { lineEnd } from '../../../base/text/yaml/lexical';
-import { hunksOf, isSame, typeOf } from './differences';
+import { hunksOf, isSame, typeOf, withoutLastBreak } from './differences';
 import { nullNode } from './new-nodes';
 import { printInLine, printNode, printPair } from './print';
 
@@ -61,6 +61,19 @@ function withLineBreaks({ at, newText }: Edit, text: string): Edit {
   const endsFile = absolute(at).to === text.length && /\|2?\+?\r?\n.*[^\n]$/s.test(newText);
   const lines = (endsFile ? `${newText}\n` : newText).replace(/(?<=\n) +(?=\r?\n)/g, '');
   return { at, newText: lines.replace(/\r?\n/g, lineBreakOf(text)) };
+}
+
+/** Indents the comments below a new block less than its text, of which they would otherwise become a part. */
+function sparingComments(text: string, edits: readonly Edit[]): Edit[] {
+  return edits.map((edit) => {
+    const width = [...edit.newText.matchAll(/\|2?[-+]?(?: +#.*)?\s*\n( {2,})\S/g)].at(-1)?.[1]?.length;
+    if (width === undefined) return edit;
+    const { from, to } = absolute(edit.at);
+    const below = /^(?:\s*#.*)*/.exec(text.slice(to))?.[0] ?? '';
+    const moved = below.replace(new RegExp(`^ {${width},}#`, 'gm'), `${' '.repeat(width - 2)}#`);
+    const at = { block: { path: edit.at.block.path, text, start: 0 }, from, to: to + below.length };
+    return moved === below ? edit : { at, newText: edit.newText + moved };
+  });
 }
 
 const replacing = ({ block }: Place, from: number, to: number, newText: string): Edit => ({
@@ -103,8 +116,11 @@ function mapEdits(text: string, map: MapNode, wanted: MapNode): readonly Edit[] 
     const old = find(map, pair.key.text);
     if (old !== undefined && isSame(old.value, pair.value)) continue;
     // A key that comes from an anchor is overridden, so that the anchor's other users keep their value.
-    if (old === undefined || !map.pairs.includes(old)) return appendYaml(map, [pairLines(map, pair)]);
-    return nextEdits(text, old.value, pair.value, map.flow) ?? valueEdits(map, old, pair);
+    if (old === undefined || !map.pairs.includes(old))
+      return sparingComments(text, appendYaml(map, [pairLines(map, pair)]));
+    return (
+      nextEdits(text, old.value, pair.value, map.flow) ?? sparingComments(text, valueEdits(map, old, pair))
+    );
   }
   const outdated = map.pairs.find((pair) => entries(map).includes(pair) && !find(wanted, pair.key.text));
   return outdated && removePair(map, outdated);
@@ -146,9 +162,8 @@ function listEdits(text: string, list: SequenceNode, wanted: SequenceNode): read
   if (item === undefined) return removeEntries(text, list, new Set(list.items.slice(from, to)));
   if (old !== undefined && to > from)
     return (
-      nextEdits(text, old, item, list.flow) ?? [
-        replacing(old, old.from, endOf(old), printed(item, columnOf(old))),
-      ]
+      nextEdits(text, old, item, list.flow) ??
+      sparingComments(text, [replacing(old, old.from, endOf(old), printed(item, columnOf(old)))])
     );
   const previous = list.items[from - 1];
   if (previous !== undefined) {
@@ -157,9 +172,12 @@ function listEdits(text: string, list: SequenceNode, wanted: SequenceNode): read
       items: list.items.slice(0, from),
       to: localOffset(list.block, previous, previous.to),
     };
-    return appendYaml(
-      head,
-      items.map((one) => printed(one).split('\n')),
+    return sparingComments(
+      text,
+      appendYaml(
+        head,
+        items.map((one) => printed(one).split('\n')),
+      ),
     );
   }
   const column = columnOf(list);
@@ -180,22 +198,20 @@ function scalarEdits(old: ScalarNode, wanted: ScalarNode, isInFlow: boolean): re
 
 /** Changes the differing lines of a literal block. It returns undefined for a header other than `|` and `|-`. */
 function lineEdits(old: ScalarNode, wanted: ScalarNode): readonly Edit[] | undefined {
-  const headerOf = (source: string) => /^\|-?(?=\s)/.exec(source)?.[0];
   const [source, { text }] = [sourceOf(old), old.block];
-  const [oldHeader, header] = [headerOf(source), headerOf(printNode({ ...wanted, style: 'literal' }, ''))];
+  const areSimple = [source, printNode({ ...wanted, style: 'literal' }, '')].every((one) =>
+    /^\|-?\s/.test(one),
+  );
   const indent = /\n( +)\S/.exec(source)?.[1];
-  if (oldHeader === undefined || header === undefined || indent === undefined) return undefined;
-  const linesOf = (scalar: ScalarNode) => scalar.text.replace(/\n$/, '').split('\n');
+  if (!areSimple || indent === undefined) return undefined;
+  const linesOf = (scalar: ScalarNode) => withoutLastBreak(scalar).split('\n');
   const oldLines = linesOf(old);
   // Line i follows `ends[i]`, and the header's line is the first to end.
   const ends = [endOfLine(text, old.from)];
   for (const _ of oldLines)
     ends.push(endOfLine(text, Math.min(text.length, lineEnd(text, ends.at(-1) ?? 0) + 1)));
-  const edits = hunksOf(oldLines, linesOf(wanted), Object.is).map(({ from, to, items }) => {
+  return hunksOf(oldLines, linesOf(wanted), Object.is).map(({ from, to, items }) => {
     const lines = items.map((line) => (line === '' ? '\n' : `\n${indent}${line}`));
     return replacing(old, ends[from] ?? old.to, ends[to] ?? old.to, lines.join(''));
   });
-  return header === oldHeader
-    ? edits
-    : [replacing(old, old.from, old.from + oldHeader.length, header), ...edits];
 }

@@ -50,7 +50,8 @@ type Task =
 
 /**
  * Returns the changes after which a layer renders the edited text. They never touch a base or a component. An added
- * object also gets the prefix, suffix, namespace, labels and annotations that the layer gives to all its objects.
+ * object also gets the prefix, suffix, namespace, labels and annotations that the layer gives to all its objects. A string may
+ * differ in its last line break.
  */
 export function writeBack({ layer, tree, objects, after }: EditedPrint): Result<FileChange[]> {
   const { path } = layer;

@@ -126,8 +126,13 @@ export function randomOverlay(random: RandomStream): Files {
   return files;
 }
 
-export const objectsIn = (text: string): Fields[] =>
-  parseAllDocuments(text).map((document) => document.toJS());
+/** Reads objects. `isTrimmed` drops the last line break of each string, which Kustomize trims from an inline patch. */
+export const objectsIn = (text: string, isTrimmed = false): Fields[] =>
+  parseAllDocuments(text).map((document) =>
+    document.toJS({
+      reviver: (_, value) => (isTrimmed && typeof value === 'string' ? value.replace(/\n$/, '') : value),
+    }),
+  );
 
 /** Returns the objects after one to three edits of their `spec`. An object may be added or dropped too. */
 export function randomlyEdited(random: RandomStream, text: string, mayAddOrDrop: boolean): Fields[] {

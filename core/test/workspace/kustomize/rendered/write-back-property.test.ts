@@ -18,8 +18,10 @@ describe('writeBack on random overlays', () => {
         for (let round = 0; round < 2; round++) {
           const { text, errors, ...overlay } = rendered(files);
           assert.deepEqual(errors, []);
-          const wanted = randomlyEdited(random, text, round === 0);
-          const changes = writeBack({ ...overlay, after: wanted.map((one) => stringify(one)).join('---\n') });
+          const edited = randomlyEdited(random, text, round === 0)
+            .map((one) => stringify(one))
+            .join('---\n');
+          const changes = writeBack({ ...overlay, after: edited });
           if (!changes.ok) assert.fail(render(changes.problem, 'en'));
           for (const { path, before, after } of changes.result) {
             assert.match(path, /^prod\//);
@@ -27,7 +29,7 @@ describe('writeBack on random overlays', () => {
             assert.equal(after.includes('# About'), before.includes('# About'));
             files[path] = after;
           }
-          assert.deepEqual(objectsIn(rendered(files).text), wanted);
+          assert.deepEqual(objectsIn(rendered(files).text, true), objectsIn(edited, true));
         }
       }),
       runs(300),

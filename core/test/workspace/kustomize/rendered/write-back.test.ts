@@ -135,6 +135,33 @@ const rows: readonly (readonly [title: string, files: Files, edit: Replacement, 
       { [patch]: tikv('replicas: 7', 'config: |', '  [storage]', '  reserve-space = "9GiB"') },
     ],
     [
+      'keeps a comment out of a new string',
+      withPatch(tikv('replicas: 7', '    # more later')),
+      ['5GiB', '9GiB'],
+      {
+        [patch]: tikv('replicas: 7', 'config: |', '  [storage]', '  reserve-space = "9GiB"', '# more later'),
+      },
+    ],
+    [
+      'ends an inline patch with a string',
+      { 'deploy.yaml': flux + indented(inlineSeven, 2) },
+      ['5GiB', '9GiB'],
+      {
+        'deploy.yaml':
+          flux +
+          indented(inlineSeven, 2) +
+          indented(lines('config: |', '  [storage]', '  reserve-space = "9GiB"'), 12),
+      },
+    ],
+    [
+      'changes the string at the end of an inline patch, and adds a key after it',
+      { [own]: bare + inline('patches', ...tikv('config: |', '  a = 1').trimEnd().split('\n')) },
+      ['a = 1', 'a = 2\n    image: mine'],
+      {
+        [own]: bare + inline('patches', ...tikv('config: |', '  a = 2', 'image: mine').trimEnd().split('\n')),
+      },
+    ],
+    [
       'copies a whole list',
       withPatch(sevenStores),
       ['value: tikv', 'value: store'],
