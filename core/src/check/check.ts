@@ -15,7 +15,7 @@ import type { CheckedFile, CheckResult, FindingResult, FixResult } from '../mode
 import { countBySeverity } from '../model/results/severity';
 import { wholeClusters } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
-import { leftOutOf } from '../workspace/kustomize/doubts';
+import { leftOutOf, unrenderedNotes } from '../workspace/kustomize/doubts';
 import { kindOf } from '../workspace/kustomize/rendered-files';
 import { isAnswerable } from '../workspace/open';
 import { listWarnings } from '../workspace/record/findings';
@@ -57,9 +57,13 @@ export function toCheckResult(analysis: Analysis, offered = offeredFixesOf(analy
       ),
       ms: Math.round((analysis.ms.get(file.path) ?? 0) * 1000) / 1000,
     }));
+  // A patch that an overlay applies has been checked in its cluster.
+  const isApplied = (path: string) =>
+    analysis.layering?.parts.has(path) &&
+    analysis.files.some(({ rendering }) => rendering?.overlay.sources.includes(path));
   const partPaths = new Set(
     analysis.clusters.flatMap(({ fragment, path }) =>
-      fragment && !analysis.layering?.parts.has(path) ? writtenPath(path) : [],
+      fragment && !isApplied(path) ? writtenPath(path) : [],
     ),
   );
   const fragments = files.flatMap(({ path }) => (partPaths.has(path) ? path : []));
@@ -68,6 +72,7 @@ export function toCheckResult(analysis: Analysis, offered = offeredFixesOf(analy
       (note) => render(note, analysis.language),
     ),
   );
+  warnings.push(...unrenderedNotes(analysis).map((note) => render(note, analysis.language)));
   const daysByPlan = new Map(
     [...analysis.plans].flatMap(([cluster, plan]) =>
       plan.asOf && !plan.hasNoFile && isAnswerable(cluster, analysis)

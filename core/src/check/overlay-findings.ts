@@ -129,7 +129,7 @@ function written(
 
 function asNote(finding: Finding): Finding {
   const { template, args } = finding.message;
-  const note = tr('{template} This holds only in the base, and in none of its overlays.', { template });
+  const note = tr('Only in the base, and in none of its overlays: {template}', { template });
   return {
     ...finding,
     severity: 'information',
@@ -154,7 +154,7 @@ function withOverlaysNamed(
     (one) => folderOf(writtenPath(one.manifest?.path ?? '')) || '.',
   );
   // The names go into the template, because a baseline knows a finding by its arguments.
-  const template: Template = tr('{template} This holds in {overlays}.', {
+  const template: Template = tr('In {overlays}: {template}', {
     template: finding.message.template,
     overlays: [...byOverlay.keys()].join(', '),
   });

@@ -6,7 +6,13 @@ import type { Cluster } from '../input/cluster/cluster';
 import { type AnswerOutcome, type Headline, headlineOf, nowCondition } from '../model/results/outcome';
 import type { Remark } from '../model/results/statements/remark';
 import { trouble, withCheck, withRemarks } from '../model/results/verdict';
-import { differingOverlays, isOnlyBase, leftOutOf, unappliedKey } from '../workspace/kustomize/doubts';
+import {
+  differingOverlays,
+  isOnlyBase,
+  leftOutOf,
+  overlayNames,
+  unappliedKey,
+} from '../workspace/kustomize/doubts';
 import type { Workspace } from '../workspace/workspace';
 
 const messages = {
@@ -24,7 +30,7 @@ const messages = {
   render: tr('Render the manifests with `{tool}`, and run Regionwise on the result.'),
   alsoLeftOut: tr('A patch is not applied. To include it, run Regionwise on the output of `{tool}`.'),
   onlyBase: tr('The figures below are those of the base, which is not deployed as it is.'),
-  askOverlay: tr('Ask again for the overlay {folder}.'),
+  askOverlay: tr('Ask again for what is deployed: {folders}.'),
 };
 
 /**
@@ -39,10 +45,10 @@ export function withOverlayDoubts(
   hasCommands: boolean,
 ): AnswerOutcome {
   const [leftOut] = leftOutOf(cluster, workspace);
-  const [differing] = differingOverlays(cluster, workspace, hasCommands);
-  if (!leftOut && !differing) return namedAsBase(outcome, cluster, workspace, language);
+  const differing = differingOverlays(cluster, workspace, hasCommands);
+  if (!leftOut && differing.length === 0) return namedAsBase(outcome, cluster, workspace, language);
   const key = unappliedKey(cluster, workspace);
-  const args = { key: key ?? '', tool: leftOut?.tool ?? '', folder: differing?.overlay?.folder ?? '' };
+  const args = { key: key ?? '', tool: leftOut?.tool ?? '', folders: overlayNames(differing) };
   const headline = key ? messages.gap : leftOut ? messages.leftOut : messages.differs;
   const reason = message(key || outcome.status === 'ok' ? headline : headline.short, args);
   const check = { what: 'patches', trouble: trouble('unknown', reason) } as const;

@@ -12,6 +12,7 @@ import { type FileOptions, withErrors } from '../check/errors-first';
 import { undeployedStores } from '../input/cluster/as-running';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf } from '../input/cluster/described-in';
+import { writtenPath } from '../input/cluster/rendered-path';
 import type { Plan } from '../input/formats/plan/plan';
 import { mayHaveShortfall } from '../model/description/counted-copies';
 import { describeCluster } from '../model/description/describe';
@@ -77,7 +78,7 @@ export function answerOn<T extends Warned>(
       : [
           cluster.kind === 'tiup-scale-out'
             ? message(messages.scaledOut, { path: filesOf(cluster).join(', '), base })
-            : message(messages.changed, { path, base }),
+            : message(messages.changed, { path: writtenPath(path), base }),
         ]),
     ...(proposed?.deployed
       ? [message(messages.undeployed, { count: undeployedStores(proposed.deployed).length })]

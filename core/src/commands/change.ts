@@ -28,6 +28,7 @@ import { errorsFirst } from '../check/errors-first';
 import { abandonedStores } from '../input/cluster/as-running';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf } from '../input/cluster/described-in';
+import { writtenPath } from '../input/cluster/rendered-path';
 import { standInsOf } from '../input/cluster/stand-ins';
 import { withMonitors } from '../input/formats/operator/monitors';
 import { planPath } from '../input/formats/plan/edit';
@@ -179,7 +180,8 @@ function* planning(
   lineOf = lineFinder(wanted.workspace),
 ): Generator<unknown, Result<ChangeResult>> {
   const { today } = wanted;
-  const { version, path } = today.cluster;
+  const { version } = today.cluster;
+  const path = writtenPath(today.cluster.path);
   const sides = sidesOf(wanted);
   if (!sides.ok) return sides;
   const runbook = yield* planningChange(sides.result, {

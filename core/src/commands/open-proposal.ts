@@ -7,6 +7,7 @@ import { tr } from '../base/messages/message';
 import { type Result, refused } from '../base/result';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesWithNodesOf } from '../input/cluster/described-in';
+import { writtenPath } from '../input/cluster/rendered-path';
 import { tooManyNodes } from '../input/formats/count-limits';
 import { isPrinted } from '../model/difference/tiup-filled';
 import type { InputFile } from '../workspace/files';
@@ -19,6 +20,9 @@ const messages = {
   syntaxError: tr('{path}, line {line}: {problem} Fix the file to get an answer.'),
   differentClusters: tr(
     '{from} and {to} describe different clusters: they share no node, or differ in name, namespace or deployer. Compare two versions of one cluster.<cli> If every machine is replaced, give its name with --cluster-name.</cli>',
+  ),
+  differentOverlays: tr(
+    'The overlays {from} and {to} give different clusters, with other names or namespaces.<cli> To plan a change, take two versions of one overlay, as in `regionwise change HEAD:{to} {to}`.</cli>',
   ),
 };
 
@@ -96,9 +100,12 @@ export function proposalFor(
   wanted: OpenedCluster,
   isFromDumps = false,
 ): Result<Proposal> {
-  if (!isSameCluster(today.cluster, wanted.cluster))
-    return refused(messages.differentClusters, { from: nameOf(today.cluster), to: nameOf(wanted.cluster) });
-  return { ok: true, result: versionOf(today, wanted, isFromDumps) };
+  if (isSameCluster(today.cluster, wanted.cluster))
+    return { ok: true, result: versionOf(today, wanted, isFromDumps) };
+  const [from, to] = [today.cluster.overlay?.folder, wanted.cluster.overlay?.folder];
+  return from && to && from !== to
+    ? refused(messages.differentOverlays, { from, to })
+    : refused(messages.differentClusters, { from: nameOf(today.cluster), to: nameOf(wanted.cluster) });
 }
 
 /** Works like `proposalFor`, for a cluster that is known to be a version of today's. */
@@ -122,5 +129,5 @@ function withVersionOf(today: Cluster, { version }: Cluster): Cluster {
 function nameOf({ kubernetes, path, name }: Cluster): string {
   return kubernetes === undefined
     ? path
-    : `${path} (${kubernetes.namespace ? `${kubernetes.namespace}/` : ''}${name})`;
+    : `${writtenPath(path)} (${kubernetes.namespace ? `${kubernetes.namespace}/` : ''}${name})`;
 }

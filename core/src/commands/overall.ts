@@ -33,7 +33,7 @@ import {
 import type { ObjectiveVerdict, OverallVerdict } from '../model/results/report';
 import { isWorse, trouble, verdictOf } from '../model/results/verdict';
 import { missedOnSameLine } from '../rules/judged-objectives';
-import { unappliedKey } from '../workspace/kustomize/doubts';
+import { failsToBuild, unappliedKey } from '../workspace/kustomize/doubts';
 import { isPlanName } from '../workspace/neighbours';
 import { type UnreadFile, unreadHeadlines } from '../workspace/record/entry';
 import { unreadFiles } from '../workspace/record/record';
@@ -138,6 +138,8 @@ export function unusableVerdict(
 }
 
 function isBroken({ cluster, path }: FoundCluster, workspace: Workspace): boolean {
+  const fails = failsToBuild(cluster?.overlay?.path ?? path, workspace);
+  if (fails || (fails === false && cluster === undefined)) return fails;
   const paths = cluster ? filesOf(cluster) : [path];
   const files = workspace.files.filter((file) => paths.includes(file.path));
   if (cluster === undefined) return !files.some((file) => file.foundAs === 'stray' || templateIn(file));

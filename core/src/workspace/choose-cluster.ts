@@ -7,7 +7,7 @@ import { refused } from '../base/result';
 import { asDeployed } from '../input/cluster/as-running';
 import type { Cluster } from '../input/cluster/cluster';
 import { clusterId } from '../input/cluster/cluster-id';
-import { baseOf } from '../input/cluster/described-in';
+import { baseOf, filesOf } from '../input/cluster/described-in';
 import { writtenPath } from '../input/cluster/rendered-path';
 import { adviceForUnreadableFile } from '../input/import/instead';
 import { withoutLaterStates } from './joining';
@@ -106,6 +106,7 @@ export function isCalled(cluster: Cluster, name: string): boolean {
   return [
     cluster.name,
     path,
+    writtenPath(path),
     clusterId(cluster),
     nameWithFolder(cluster),
     overlay?.folder,
@@ -150,13 +151,17 @@ export function oneStateOfEach(
  * Returns the clusters of the requested files. If those have none, as with a plan alone, returns the clusters of the
  * files that were read with them, or of the templates in their folders.
  */
-export function requestedClusters({ files, clusters: all, layering }: Workspace): readonly Cluster[] {
+export function requestedClusters({ files, clusters: all, plans, layering }: Workspace): readonly Cluster[] {
   const clusters = all.filter(({ path }) => !layering?.parts.has(path));
   const unrequestedPaths = new Set(
     files.filter((file) => file.companion || isFoundTemplate(file)).map(({ path }) => path),
   );
-  const requested = clusters.filter(({ path }) => !unrequestedPaths.has(path));
-  return requested.length > 0 ? requested : clusters;
+  const isRequested = (path: string | undefined) => path !== undefined && !unrequestedPaths.has(path);
+  const requested = clusters.filter(({ path }) => isRequested(path));
+  if (requested.length > 0 || layering === undefined) return requested.length > 0 ? requested : clusters;
+  // A kustomization brings all its clusters along, although the user has named the plan or a group of only one.
+  const meant = clusters.filter((one) => [...filesOf(one), plans.get(one)?.path].some(isRequested));
+  return meant.length > 0 ? meant : clusters;
 }
 
 type Named = Pick<Cluster, 'name' | 'path' | 'overlay'>;

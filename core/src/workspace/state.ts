@@ -12,6 +12,7 @@ import { dumpCode, messages } from '../input/formats/pd/messages';
 import { stateOf } from '../input/formats/pd/state';
 import { mismatchMessage } from '../input/formats/pd/state-gap';
 import type { ReadFile } from './files';
+import { withoutBases } from './kustomize/lineage';
 import { folderOf, resolvePath } from './paths';
 import type { PlannedClusters } from './plans';
 import { dumpsReach } from './tree/scopes';
@@ -53,7 +54,10 @@ function applyFolder(
   const candidates =
     adjacentClusters.length > 0
       ? adjacentClusters
-      : wholeClusters.filter((cluster) => dumpsReach(folder, cluster, files));
+      : withoutUnrequestedLayers(
+          wholeClusters.filter((cluster) => dumpsReach(folder, cluster, files)),
+          files,
+        );
   const matchedClusters = new Set(bestMatches(candidates, state));
   const unmatchedOutput = matchedClusters.size === 0 ? unmatchedOutputOf(state) : undefined;
   const plans = new Map(planned.plans);
@@ -72,6 +76,17 @@ function applyFolder(
     return newFinding(dumpCode.noCluster, 'warning', state.place, template, { args });
   });
   return { clusters, plans, findings: [...planned.findings, ...findings, ...matchFindings] };
+}
+
+/** A base and its overlays are read together, but a named folder of dumps is for the one that the user has named. */
+function withoutUnrequestedLayers(
+  clusters: readonly Cluster[],
+  files: readonly ReadFile[],
+): readonly Cluster[] {
+  const isRequested = ({ path }: Cluster) =>
+    files.some((file) => !file.companion && file.parsed.path === path);
+  const kept = clusters.filter((one) => !(one.overlay || one.isBase) || isRequested(one));
+  return withoutBases(kept.length > 0 ? kept : clusters);
 }
 
 function listedStores({ stores, singleStores }: RunningState): readonly RunningStore[] {

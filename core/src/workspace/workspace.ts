@@ -6,14 +6,11 @@ import type { Message } from '../base/messages/message';
 import { parseFile } from '../base/text/parse';
 import type { ParsedFile, YamlNode } from '../base/text/tree/node';
 import type { Day } from '../base/units/day';
-import { withoutOfflineMarks } from '../input/cluster/as-running';
 import type { Cluster } from '../input/cluster/cluster';
-import { isWorse, notInPd, stateOfWord } from '../input/cluster/shown';
 import { withoutForeignLimits } from '../input/formats/operator/detect';
 import { withPrometheus } from '../input/formats/operator/monitors';
 import { storageClassesIn, withStorageClasses } from '../input/formats/operator/volume-kind';
 import { type Dump, readDump } from '../input/formats/pd/dump';
-import { instanceFinder } from '../input/formats/pd/match';
 import { detectRules } from '../input/formats/pd/rules/detect';
 import { type ReadRules, readRules } from '../input/formats/pd/rules/read';
 import { replacedDumps } from '../input/formats/pd/state';
@@ -32,17 +29,17 @@ import { kubernetesUpdates } from './kubernetes-updates';
 import { type Layering, layeringOf } from './kustomize/overlays';
 import { type Rendering, renderedTexts, withOverlayFacts } from './kustomize/rendered-files';
 import { isEarlierListName, isHistoryName, mayBelong } from './neighbours';
-import { folderOf, nameOf, resolvePath, sameFolder } from './paths';
+import { folderOf, nameOf, sameFolder } from './paths';
 import { applyPlacement } from './placement';
 import { applyPlans, planPath } from './plans';
 import { withProposals } from './proposal/inherit';
 import { withScaleOutsJoined } from './proposal/scale-outs';
 import { nearestSetting, type SettingsByPath } from './settings';
+import { withShownStates } from './shown-states';
 import { applyState } from './state';
 import { Stopwatch } from './stopwatch';
 import { withSuspectLabels } from './suspect-labels';
 import { withTenants } from './tenants';
-import { isInState, listsStoresOf, stateFolderOf } from './tree/saved-state';
 import { joinScopesOf } from './tree/scopes';
 
 /** A single file with its syntax tree (`parsed`), and with the clusters, plan or rules that were read from it (`read`). */
@@ -287,7 +284,10 @@ function renderedFiles(
 ): AnalysedFile[] {
   const byPath = new Map(written.map((file) => [file.path, file]));
   return renderedTexts(layering).map(({ path, text, ...rendering }) => {
-    const own = [...rendering.overlay.ownFiles, planPath(path)].flatMap((one) => byPath.get(one) ?? []);
+    const { ownFiles, manifests } = rendering.overlay;
+    // Another manifest of the folder may be another cluster.
+    const concerned = ownFiles.filter((one) => !manifests.has(one) || rendering.bases.includes(one));
+    const own = [...concerned, planPath(path)].flatMap((one) => byPath.get(one) ?? []);
     const requested = own.find(({ companion }) => !companion);
     const { inFolder, inSubfolder } = requested ?? own[0] ?? {};
     return {
@@ -333,71 +333,4 @@ export function versioned(
     return { ...cluster, version: { value: defaultVersion, origin: 'setting' } };
   }
   return cluster;
-}
-
-/**
- * Reads pasted output, such as that of `tiup cluster display`, and records in `cluster.shown`:
- * - the worst state of each node that is not up,
- * - the PD leader,
- * - the roles whose nodes all appear in the output.
- *
- * Ignores nodes that are not in the cluster, but records an output none of whose stores is.
- */
-function withShownStates(cluster: Cluster, files: readonly InputFile[]): Cluster {
-  // Only a file of pasted output has `nodes`.
-  const pastedOutputs = files.filter((file) => file.nodes !== undefined && isOutputOf(cluster, file));
-  if (pastedOutputs.length === 0) return cluster;
-  const isOutsidePd = (state: string | undefined) => state === undefined || state === 'Tombstone';
-  const states = new Map(cluster.shown?.states);
-  const seenIds = new Set<string>();
-  let pdLeader = cluster.shown?.pdLeader;
-  let unmatched: Pick<Cluster, 'unmatchedOutput'> | undefined;
-  for (const { path, text, nodes = [] } of pastedOutputs) {
-    const findInstance = instanceFinder(
-      cluster,
-      nodes.filter(({ state }) => state !== undefined),
-    );
-    const stores = nodes.filter(({ component, state }) => component === 'tikv' && state !== undefined);
-    if (stores[0] !== undefined && !stores.some(findInstance)) {
-      const areAllUp = stores.every(({ state }) => stateOfWord(state) === 'Up');
-      unmatched ??= { unmatchedOutput: { path, address: stores[0].address, areAllUp } };
-    }
-    for (const node of nodes) {
-      const { address, state: word = '' } = node;
-      const [id, state] = [findInstance(node)?.id, stateOfWord(word)];
-      if (id === undefined || (state === undefined && word !== notInPd)) continue;
-      // Any other state outranks N/A and Tombstone, because a store may have joined at that address since.
-      if (isOutsidePd(state) && seenIds.has(id)) continue;
-      if (isOutsidePd(states.get(id)?.state)) states.delete(id);
-      seenIds.add(id);
-      if (node.isLeader) pdLeader = id;
-      if (!isOutsidePd(state) && !isWorse(state, states.get(id)?.state ?? 'Up')) continue;
-      const from = text.indexOf(address);
-      const at = {
-        block: { path, text, start: 0 },
-        from: Math.max(0, from),
-        to: from < 0 ? 0 : from + address.length,
-      };
-      states.set(id, { state, word, at });
-    }
-  }
-  if (unmatched && !cluster.fragment && cluster.base === undefined) return { ...cluster, ...unmatched };
-  if (seenIds.size === 0) return cluster;
-  const fullySeenRoles = [...groupBy(cluster.instances, ({ role }) => role)].flatMap(([role, instances]) =>
-    instances.every(({ id }) => seenIds.has(id)) ? role : [],
-  );
-  const filteredPath = pastedOutputs.find(({ isFiltered }) => isFiltered)?.path;
-  // Keep `unseen` as it is. It lists the settings that are unknown, such as `max-replicas`.
-  const { unseen = new Set([]), seenRoles = [] } = cluster.shown ?? {};
-  return {
-    ...withoutOfflineMarks(cluster, ({ id }) => seenIds.has(id)),
-    shown: { unseen, seenRoles: new Set([...seenRoles, ...fullySeenRoles]), states, pdLeader, filteredPath },
-  };
-}
-
-/** Named output may be that of any cluster. Found output is that of the clusters in its folder. */
-function isOutputOf(cluster: Cluster, { path, text, foundAs }: InputFile): boolean {
-  if (foundAs === undefined) return true;
-  const isBeside = stateFolderOf(path) === resolvePath(cluster.base ?? cluster.path, 'state');
-  return isBeside && (isInState(path) || listsStoresOf(cluster, text));
 }

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { render } from '#core/base/messages/message';
-import { check, survive } from '#core/index';
+import { survive } from '#core/index';
 
 const head = 'apiVersion: pingcap.com/v1alpha1\nkind: TidbCluster\n';
 const v1 = `${head}metadata: {name: orders, namespace: shop, labels: {tier: data}}
@@ -26,7 +26,8 @@ const operations = [{ op: 'replace', path: '/spec/pd/replicas', value: 1 }];
 const merge = (name: string) => ({
   apiVersion: 'pingcap.com/v1alpha1',
   kind: 'TidbCluster',
-  metadata: { name },
+  metadata: { name, namespace: 'shop' },
+  spec: { pd: { replicas: 1 } },
 });
 const aimed = (target: object) => ({ patches: [{ target, patch: quoted(operations) }] });
 const ours = aimed({ kind: 'TidbCluster' });
@@ -47,14 +48,13 @@ const filesWith = (deployer: string, more: Record<string, string> = {}) =>
   Object.entries({
     'apps/db/cluster.yaml': v1,
     'apps/db/kustomization.yaml': 'resources: [cluster.yaml]',
-    'apps/web/kustomization.yaml': 'resources: [web.yaml]',
-    'apps/small/kustomization.yaml': quoted(ours),
+    'apps/web/kustomization.yaml': 'resources: []',
+    'small/kustomization.yaml': quoted({ kind: 'Component', ...ours }),
     'fleet/db.yaml': deployer,
     ...more,
   }).map(([path, text]) => ({ path, text, inFolder: true, inSubfolder: true }) as const);
 
 const build = 'flux build kustomization db --path apps/db --kustomization-file fleet/db.yaml --dry-run';
-const manifests = 'argocd app manifests db';
 const nested = {
   patches: [
     {
@@ -64,56 +64,49 @@ const nested = {
   ],
 };
 
-/** A form, the file of Flux or Argo CD, the start of the command that applies its patch, and further files. */
+/** A form, the file of Flux or Argo CD, the mark or else the command that renders it, and further files. One PD fails. */
 const rows: readonly (readonly [string, string, (string | undefined)?, Record<string, string>?])[] = [
-  ['a target by kind', flux(ours), build],
-  ['a target by name', flux(aimed({ name: 'orders' })), build],
-  ['a target by pattern', flux(aimed({ kind: 'Tidb.*', name: '(orders|billing)' })), build],
-  ['a target by label', flux(aimed({ labelSelector: 'tier in (data, cache),!canary' })), build],
+  ['a target by kind', flux(ours), 'failed'],
+  ['a target by name', flux(aimed({ name: 'orders' })), 'failed'],
+  ['a target by pattern', flux(aimed({ kind: 'Tidb.*', name: '(orders|billing)' })), 'failed'],
+  ['a target by label', flux(aimed({ labelSelector: 'tier in (data, cache),!canary' })), 'failed'],
   [
-    'a label that Flux adds',
+    'a label that Flux adds after the patches',
     flux({ ...aimed({ labelSelector: 'a=b' }), commonMetadata: { labels: { a: 'b' } } }),
-    build,
   ],
-  ['a strategic merge', flux({ patches: [{ patch: quoted(merge('orders')) }] }), build],
-  ['the older list of merges', flux({ patchesStrategicMerge: [merge('orders')] }), build],
+  ['a strategic merge', flux({ patches: [{ patch: quoted(merge('orders')) }] }), 'failed'],
+  ['the older list of merges', flux({ patchesStrategicMerge: [merge('orders')] }), 'failed'],
   [
     'the older list of JSON patches',
-    flux({ patchesJson6902: [{ target: { kind: 'TidbCluster' }, patch: operations }] }),
-    build,
+    flux({ patchesJson6902: [{ target: { name: 'orders' }, patch: operations }] }),
+    'failed',
   ],
-  ['an image of the cluster', flux({ images: [{ name: 'pingcap/tikv', newTag: 'v7.5.0' }] }), build],
-  ['a component', flux({ components: ['../small'] }), build],
-  ['a later document', `${flux({ path: './apps/web' })}---\n${flux(ours)}`, build],
   [
-    'a folder without a kustomization',
-    flux({ ...ours, path: './apps/' }),
-    'flux build kustomization db --path apps ',
+    'a baseImage, which Kustomize leaves alone',
+    flux({ images: [{ name: 'pingcap/tikv', newTag: 'v7.5.0' }] }),
   ],
-  ['a repository above the working folder', flux({ ...ours, path: './k8s/apps/db' }), build],
+  ['a component', flux({ components: ['../../small'] }), 'failed'],
+  ['a later document', `${flux({ path: './apps/web' })}---\n${flux(ours)}`, 'failed'],
+  ['a folder without a kustomization', flux({ ...ours, path: './apps/' }), 'failed'],
+  ['a repository above the working folder', flux({ ...ours, path: './k8s/apps/db' }), 'failed'],
   ['the root of a repository', flux({ ...ours, path: './' }), 'flux build kustomization db --path ./ '],
-  ['a file of Kustomize’s name', '', 'flux build', { 'fleet/kustomization.yaml': flux(ours) }],
+  ['a file of Kustomize’s name', '', 'failed', { 'fleet/kustomization.yaml': flux(ours) }],
   [
     'an overlay',
     flux({ ...ours, path: 'prod' }),
-    'flux build kustomization db --path prod',
+    'failed',
     { 'prod/kustomization.yaml': `resources: [../apps/db]\npatches: ${quoted(ours.patches)}` },
   ],
-  [
-    'a patch of its patches',
-    flux({}),
-    'flux build kustomization db --path fleet',
-    { 'root.yaml': flux({ ...nested, path: './fleet' }) },
-  ],
+  ['a patch of its patches', flux({}), 'failed', { 'root.yaml': flux({ ...nested, path: './fleet' }) }],
   [
     'a group of Operator v2',
-    flux(aimed({ kind: 'PDGroup', name: 'pd' })),
-    build,
+    flux(JSON.parse(quoted(aimed({ kind: 'PDGroup', name: 'pd' })).replace('/pd', ''))),
+    'failed',
     { 'apps/db/cluster.yaml': v2 },
   ],
   ['a post-renderer', release(ours), 'helm get manifest shop-db'],
-  ['an Application', argo(source(ours)), manifests],
-  ['a second source', argo({ sources: [source({}, 'apps/web').source, source(ours).source] }), manifests],
+  ['an Application', argo(source(ours)), 'failed'],
+  ['a second source', argo({ sources: [source({}, 'apps/web').source, source(ours).source] }), 'failed'],
   [
     'an ApplicationSet',
     argo({ template: { spec: source(ours, '{{.path.path}}') } }, 'ApplicationSet'),
@@ -122,12 +115,11 @@ const rows: readonly (readonly [string, string, (string | undefined)?, Record<st
   [
     'a generator’s template',
     argo({ generators: [{ list: { template: { spec: source(ours) } } }] }, 'ApplicationSet'),
-    'argocd',
+    'failed',
   ],
   ['no patch', flux({ postBuild: { substitute: { a: 'b' } } })],
   ['a Deployment', flux(aimed({ kind: 'Deployment', name: 'orders' }))],
   ['another cluster', flux(aimed({ kind: 'TidbCluster', name: 'billing' }))],
-  ['a merge with another cluster', flux({ patches: [{ patch: quoted(merge('billing')) }] })],
   ['another namespace', flux(aimed({ kind: 'TidbCluster', namespace: 'test' }))],
   ['another label', flux(aimed({ labelSelector: 'tier=web' }))],
   ['another image', flux({ images: [{ name: 'pingcap/tidb-operator', newTag: 'v1.6.0' }] })],
@@ -145,30 +137,19 @@ const rows: readonly (readonly [string, string, (string | undefined)?, Record<st
 ];
 
 describe('the patches of Flux and Argo CD', () => {
-  for (const [form, deployer, command, more] of rows)
-    it(`${command ? 'names' : 'ignores'} ${form}`, () => {
-      const files = filesWith(deployer, more);
-      const [answer, checked] = [survive(files), check(files)];
-      assert.ok(answer.ok && checked.ok);
-      const { conditions } = answer.result.outcome;
+  for (const [form, deployer, mark = 'ok', more] of rows)
+    it(`give ${mark} for ${form}`, () => {
+      const answer = survive(filesWith(deployer, more));
+      assert.ok(answer.ok, answer.ok ? '' : render(answer.problem, 'en'));
+      const { outcome, warnings } = answer.result;
+      const isApplied = mark === 'ok' || mark === 'failed';
+      assert.equal(outcome.status, isApplied ? mark : 'unknown');
       assert.equal(
-        conditions.some(({ what }) => what === 'patches'),
-        command !== undefined,
-      );
-      const { warnings = [] } = checked.result;
-      assert.deepEqual(
-        warnings.map((warning) => warning.includes(`as in \`${command}`)),
-        command ? [true] : [],
-        warnings.join(),
+        String(warnings).includes(`as in \`${isApplied ? '' : mark}`),
+        !isApplied,
+        String(warnings),
       );
     });
-
-  it('names the line of the patch, and the program that applies it', () => {
-    const answer = survive(filesWith(argo(source(ours))));
-    assert.ok(answer.ok);
-    assert.match(String(answer.result.warnings), /patches in fleet\/db\.yaml:4\./);
-    assert.match(answer.result.outcome.headline, /not applied: run argocd app manifests/);
-  });
 });
 
 describe('the example for a placeholder', () => {

@@ -28,10 +28,10 @@ const messages = {
 const toleratedCodes = ['yaml/tab', 'yaml/full-width'];
 
 /** Returns the first syntax error that prevents a part of these files from being read. Lines count from 1. */
-export function firstSyntaxError(files: readonly InputFile[]) {
+export function firstSyntaxError(files: readonly InputFile[], tolerated: readonly string[] = toleratedCodes) {
   for (const { path, parsed } of files) {
     const error = parsed.problems
-      .filter(({ code }) => !toleratedCodes.includes(code))
+      .filter(({ code }) => !tolerated.includes(code))
       .map(syntaxFinding)
       .find(({ severity }) => severity === 'error');
     if (error === undefined) continue;
@@ -42,8 +42,11 @@ export function firstSyntaxError(files: readonly InputFile[]) {
 }
 
 /** Returns a message about the first syntax error in these files, or undefined if there is none. */
-export function syntaxRefusal(files: readonly InputFile[]): Message | undefined {
-  const error = firstSyntaxError(files);
+export function syntaxRefusal(
+  files: readonly InputFile[],
+  tolerated?: readonly string[],
+): Message | undefined {
+  const error = firstSyntaxError(files, tolerated);
   return error && message(messages.syntax, error);
 }
 

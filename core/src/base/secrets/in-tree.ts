@@ -192,11 +192,17 @@ function secretsInMap(map: MapNode, name: string): readonly Secret[] {
 /** Returns the name that decides whether a pair's value is a secret. `mapName` is the key under which the map stands. */
 function effectiveKeyName({ key: { text } }: Pair, map: MapNode, mapName: string): string {
   // An environment variable or a header is a map with a `name` and a `value`.
-  if (text === 'value') return textAt(map, 'name') ?? text;
+  if (text === 'value') return textAt(map, 'name') ?? patchedKeyName(map) ?? text;
   if ((text === 'data' || text === 'stringData') && textAt(map, 'kind') === 'Secret') return 'credentials';
   // The values in a map of `passwords` or `credentials` are secrets. That does not hold for maps with other secret
   // names, such as `secret` and `authorization`, which may also hold ordinary settings.
   return mapOfSecrets.test(mapName) && !describesSecret(text) ? 'password' : text;
+}
+
+/** Returns the key that an operation of a JSON patch writes. Its path does not tell the name of an environment variable. */
+function patchedKeyName(map: MapNode): string | undefined {
+  const path = textAt(map, 'op') === undefined ? undefined : textAt(map, 'path');
+  return path && (/\/env\/\d+\/value$/.test(path) ? 'password' : path.split('/').at(-1));
 }
 
 /**

@@ -2,7 +2,6 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { clusterId } from '../../input/cluster/cluster-id';
-import { writtenPath } from '../../input/cluster/rendered-path';
 import { topologyName } from '../../input/formats/tiup/topology';
 import type { ClusterNames, ClusterOverview } from '../../model/results/overview/overview-result';
 import { operandOf } from '../../workspace/kustomize/doubts';
@@ -16,7 +15,7 @@ export function namesOf<One extends FoundCluster>(
   found: readonly One[],
   workspace: Workspace,
 ): (One & ClusterNames)[] {
-  const byPath = groupBy(workspace.clusters, ({ path }) => writtenPath(path));
+  const byPath = groupBy(workspace.clusters, ({ path, overlay }) => overlay?.path ?? path);
   const inFolders = new Set(workspace.files.flatMap(({ path, inFolder }) => (inFolder ? path : [])));
   // A folder is shorter, but with another cluster or a scale-out file in it, a command would answer for those too.
   const pathToName = (path: string) => {
@@ -32,7 +31,14 @@ export function namesOf<One extends FoundCluster>(
     const ownName = cluster?.name ?? (folderOf(path).split('/').at(-1) || path);
     const id = cluster ? clusterId(cluster) : ownName;
     const inFolder = cluster?.overlay && nameWithFolder(cluster);
-    return { one, ownName, id, path, inFolder, sharesFile: (byPath.get(path)?.length ?? 0) > 1 };
+    return {
+      one,
+      ownName,
+      id,
+      path,
+      inFolder,
+      sharesFile: (byPath.get(cluster?.overlay?.path ?? path)?.length ?? 0) > 1,
+    };
   });
   return withUniqueNames(named).map(({ one, name, label, id, sharesFile }) => ({
     ...one,

@@ -65,7 +65,9 @@ export function* workingOut(
   const { language } = analysis;
   const found = cluster ? yield* answering(cluster, analysis, shown) : { survive: undefined };
   const answers: ClusterAnswers = { ...found, name, input };
-  const paths = written.cluster ? filesAbout(written.cluster, written.analysis) : [path];
+  const paths = written.cluster
+    ? [...filesAbout(written.cluster, written.analysis), ...(written.cluster.overlay?.ownFiles ?? [])]
+    : [path];
   const findings = findingsAt(paths, written.cluster, written.analysis);
   const countOf = (severity: string) => findings.filter((finding) => finding.severity === severity).length;
   const { survive, size, overall } = answers;

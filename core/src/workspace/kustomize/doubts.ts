@@ -108,6 +108,11 @@ function gapArgs({ layer, built }: Overlay, workspace: Workspace) {
   return { gaps: listed(gaps), command: commandOf(layer) };
 }
 
+/** Lists the folders of some overlays. */
+export function overlayNames(clusters: readonly Cluster[]): string {
+  return listed(clusters.flatMap(({ overlay }) => overlay?.folder ?? []));
+}
+
 function listed(items: readonly string[]): string {
   const distinct = [...new Set(items)];
   const more = distinct.length - maxListed;
@@ -178,7 +183,7 @@ export function overlayNotes(cluster: Cluster, workspace: Workspace): Message[] 
   const args = {
     name,
     first: operandOf(first, workspace),
-    overlays: listed(overlays.map((one) => one.overlay?.folder ?? '')),
+    overlays: overlayNames(overlays),
   };
   return [message(second ? messages.base : messages.baseOfOne, args), ...notes];
 }
@@ -193,6 +198,11 @@ export function overlayProblem(overlay: Overlay | undefined, workspace: Workspac
     : undefined;
 }
 
+/** Works like `overlayProblem` for the overlay of a cluster. */
+export function overlayProblemOf({ path }: Cluster, workspace: Workspace): Message | undefined {
+  return overlayProblem(renderingAt(path, workspace.files)?.overlay, workspace);
+}
+
 /** Returns the requested overlays that should give a cluster, and give none. */
 export function failedOverlays(workspace: Workspace): { path: string; problem: Message }[] {
   const { files, clusters, layering } = workspace;
@@ -203,6 +213,19 @@ export function failedOverlays(workspace: Workspace): { path: string; problem: M
     const problem = isRequested && !hasCluster ? overlayProblem(overlay, workspace) : undefined;
     return problem ? { path, problem } : [];
   });
+}
+
+/** Returns a warning for each requested overlay whose manifests come from elsewhere. */
+export function unrenderedNotes(workspace: Workspace): Message[] {
+  return failedOverlays(workspace).flatMap(({ problem }) =>
+    problem.template === messages.notRendered ? problem : [],
+  );
+}
+
+/** Returns whether Kustomize would fail on an overlay in the file at `path`, or undefined if that has none. */
+export function failsToBuild(path: string, { layering }: Workspace): boolean | undefined {
+  const overlays = layering?.overlays.filter(({ layer }) => layer.path === path);
+  return overlays?.length ? overlays.some(({ built }) => errorsOf(built).length > 0) : undefined;
 }
 
 /** Returns the Kustomization of Flux that fills in the variables of a cluster's manifests. */

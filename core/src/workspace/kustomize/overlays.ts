@@ -59,14 +59,16 @@ export function layeringOf(files: readonly SourceFile[]): Layering | undefined {
     layerFiles.map(({ parsed }) => parsed),
     tree,
   );
+  const withState = new Set(files.flatMap(({ path }) => (isInState(path) ? folderOf(folderOf(path)) : [])));
   const layers = placed.filter((layer) => leadsToCluster(layer, tree));
-  const overlays = new Set(layers.filter((layer) => isOverlay(layer, tree)));
+  const overlays = new Set(
+    layers.filter((layer) => isOverlay(layer, tree, withState.has(folderOf(layer.path)))),
+  );
   // The outermost overlay of an object is the one that is deployed. Without one, its file is deployed as it is.
   const deployed = groupBy(
     topsAmong(layers, tree).flatMap((top) => build(top, tree).objects.filter(isOfCluster)),
     (object) => object.layers.findLast((layer) => overlays.has(layer)),
   );
-  const withState = new Set(files.flatMap(({ path }) => (isInState(path) ? folderOf(folderOf(path)) : [])));
   const all = [...overlays].map((layer): Overlay => {
     const built = build(layer, tree);
     const byFile = groupBy(built.objects, fileOf);
@@ -146,7 +148,7 @@ function troublesOf(built: Build): string[] {
   return [...errorsOf(built), ...built.gaps].map(({ at }) => keyOf(at));
 }
 
-function isOverlay(layer: Layer, tree: FileTree): boolean {
+function isOverlay(layer: Layer, tree: FileTree, hasState: boolean): boolean {
   const built = build(layer, tree);
   const objects = clusterObjectsOf(built);
   const home = commonFolder([layer.path]);
@@ -154,10 +156,16 @@ function isOverlay(layer: Layer, tree: FileTree): boolean {
   const innerTroubles = new Set([...inner].flatMap((one) => troublesOf(build(one, tree))));
   const isMadeItsOwn = (object: BuiltObject) => {
     const path = fileOf(object);
-    const listed = object.layers.at(-2)?.path ?? path;
+    const below = object.layers.at(-2);
+    // A list of all applications of a Kubernetes cluster leaves each to its own overlay.
+    const listsOverlay =
+      below !== undefined &&
+      !sameFolder(below.path, path) &&
+      object.changedBy.includes(below) &&
+      referencesOf(layer).filter(({ kind }) => kind === 'resource').length > 1;
     return (
       object.changedBy.includes(layer) ||
-      (!layer.delivery && !isWithin(listed, home)) ||
+      (!layer.delivery && !isWithin(below?.path ?? path, home) && (!listsOverlay || hasState)) ||
       (!sameFolder(path, layer.path) && tree.fileAt(planPath(home + nameOf(path))) !== undefined)
     );
   };

@@ -63,21 +63,23 @@ export function renderedTexts({ overlays, tree }: Layering): RenderedText[] {
 }
 
 /** Returns the paths of an overlay's rendered files by those of its manifests. Namesakes get their folder's name too. */
-function pathsFor({ layer, manifests }: Overlay, taken: Set<string>): Map<string, string> {
+function pathsFor({ layer, manifests, ownFiles }: Overlay, taken: Set<string>): Map<string, string> {
   const sources = [...manifests.keys()];
   const names = sources.map(nameOf);
-  // One file may have several objects of Flux or Argo CD.
+  // One folder may have several objects of Flux or Argo CD.
   const objectName = (textAt(mapAt(layer.delivery?.root, 'metadata'), 'name') ?? '').replace(/[^\w.-]/g, '');
-  let key = objectName;
-  for (let number = 2; taken.has(`${key} ${layer.path}`); number++) key = `${objectName}-${number}`;
-  taken.add(`${key} ${layer.path}`);
+  const home = folderOf(layer.path);
+  let key = layer.delivery ? objectName || 'source' : '';
+  for (let number = 2; taken.has(`${key} ${home}`); number++) key = `${objectName}-${number}`;
+  taken.add(`${key} ${home}`);
   return new Map(
     sources.map((source) => {
       const name = nameOf(source);
       const isUnique = names.indexOf(name) === names.lastIndexOf(name);
       const folders = folderOf(source).split('/');
       const own = folders.filter((one) => !/^\.*$/.test(one) && !layer.folder.split('/').includes(one));
-      return [source, renderedPath(layer.path, key, isUnique ? name : [...own, name].join('-'))];
+      const written = ownFiles.includes(source) && folderOf(source) === home ? source : layer.path;
+      return [source, renderedPath(written, key, isUnique ? name : [...own, name].join('-'))];
     }),
   );
 }

@@ -4,6 +4,7 @@ import { asRunning, undeployedStores, withoutOfflineMarks } from '../../input/cl
 import type { Cluster, Role } from '../../input/cluster/cluster';
 import { baseOf } from '../../input/cluster/described-in';
 import type { Placement } from '../../input/cluster/placement';
+import { savedPath } from '../../input/cluster/rendered-path';
 import { isOnOrder } from '../../input/cluster/stand-ins';
 import { withFormerSubnets } from '../../input/cluster/subnets';
 import { variablesAfter } from '../../input/cluster/variables';
@@ -111,7 +112,7 @@ export function withBorrowedPlan(cluster: Cluster, plan: Plan): Cluster {
  * base. Such a folder states its rules and policies in full, so deleting their file removes them.
  */
 function isCopy({ path, base }: Cluster, today: Cluster): boolean {
-  const nameOf = (file: string) => withSlashes(file).split('/').at(-1);
+  const nameOf = (file: string) => withSlashes(savedPath(file)).split('/').at(-1);
   return base === undefined && nameOf(path) === nameOf(today.path);
 }
 

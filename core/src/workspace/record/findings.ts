@@ -39,31 +39,33 @@ export function listWarnings(cluster: Cluster, workspace: Workspace): Message[] 
 
 /** Returns the findings for unread files. */
 export function unreadFindings(workspace: Workspace): Finding[] {
-  const ofClusters = workspace.clusters.flatMap((cluster) =>
-    unreadFiles(cluster, workspace).flatMap(({ path, reason, doubt }) => {
-      const file = workspace.files.find((one) => one.path === path);
-      if (file === undefined || doubt.finding === undefined) return [];
-      const { parsed, read, companion, unreadable, kubectl } = file;
-      const finding = { ...doubt.finding, related: [], fixes: [] };
-      // A file cannot show a finding if the user did not request it (`companion`), or if it was not loaded or not
-      // recognised. Report it at the first section of its topology instead.
-      const at = cluster.sections.find(({ key }) => isIn(key, cluster.path))?.key ?? cluster.place;
-      if (doubt.advice) return { ...finding, message: paragraph([reason, doubt.advice]), at };
-      if (companion || unreadable || kubectl || (read.kind === 'none' && !isPlanName(path))) {
-        return { ...finding, message: reason, at };
-      }
-      // Errors in dumps and in YAML syntax are already reported. The remaining case is a file with a plan's name but
-      // other content. Report it on its first line.
-      const { problems } = parsed;
-      if (!isPlanName(path) || (read.kind !== 'none' && problems.length > 0)) return [];
-      if (!isText(parsed)) return { ...finding, message: reason, at: firstLineOf(parsed) };
-      return {
-        ...finding,
-        message: message(misnamed, { topology: nameOf(savedPath(cluster.path)) }),
-        at: firstLineOf(parsed),
-      };
-    }),
-  );
+  const ofClusters = workspace.clusters
+    .filter(({ path }) => !workspace.layering?.parts.has(path))
+    .flatMap((cluster) =>
+      unreadFiles(cluster, workspace).flatMap(({ path, reason, doubt }) => {
+        const file = workspace.files.find((one) => one.path === path);
+        if (file === undefined || doubt.finding === undefined) return [];
+        const { parsed, read, companion, unreadable, kubectl } = file;
+        const finding = { ...doubt.finding, related: [], fixes: [] };
+        // A file cannot show a finding if the user did not request it (`companion`), or if it was not loaded or not
+        // recognised. Report it at the first section of its topology instead.
+        const at = cluster.sections.find(({ key }) => isIn(key, cluster.path))?.key ?? cluster.place;
+        if (doubt.advice) return { ...finding, message: paragraph([reason, doubt.advice]), at };
+        if (companion || unreadable || kubectl || (read.kind === 'none' && !isPlanName(path))) {
+          return { ...finding, message: reason, at };
+        }
+        // Errors in dumps and in YAML syntax are already reported. The remaining case is a file with a plan's name but
+        // other content. Report it on its first line.
+        const { problems } = parsed;
+        if (!isPlanName(path) || (read.kind !== 'none' && problems.length > 0)) return [];
+        if (!isText(parsed)) return { ...finding, message: reason, at: firstLineOf(parsed) };
+        return {
+          ...finding,
+          message: message(misnamed, { topology: nameOf(savedPath(cluster.path)) }),
+          at: firstLineOf(parsed),
+        };
+      }),
+    );
   return [...ofClusters, ...workspace.files.flatMap((file) => topologyFindings(file, workspace))];
 }
 

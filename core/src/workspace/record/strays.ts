@@ -155,14 +155,17 @@ function entriesOf({ file, kind }: Stray, cluster: Cluster, workspace: Workspace
 }
 
 /** A plan file that no topology has may be this cluster's if it is named after it, or if the cluster has none. */
-function planEntries(path: string, cluster: Cluster, { clusters, plans, files }: Workspace): FileEntry[] {
+function planEntries(path: string, cluster: Cluster, workspace: Workspace): FileEntry[] {
+  // A plan file is never named after a patch.
+  const isWhole = (one: { readonly path: string }) => !workspace.layering?.parts.has(one.path);
+  const [files, clusters] = [workspace.files.filter(isWhole), workspace.clusters.filter(isWhole)];
   const topology = savedPath(cluster.base ?? cluster.path);
   const isTaken = files.some((file) => planPath(file.path).toLowerCase() === path.toLowerCase());
   const stemOf = (one: string) => one.toLowerCase().replace(/(?:[._-]plan|\.ya?ml|\.txt)+$/, '');
   const namesakes = clusters
     .filter((one) => stemOf(savedPath(one.path)) === stemOf(path))
     .map((one) => savedPath(one.path));
-  const plan = plans.get(cluster);
+  const plan = workspace.plans.get(cluster);
   const hasOwn = plan !== undefined && !plan.hasNoFile && !borrowedPlanPath({ cluster, plan });
   const isRival = path.toLowerCase().replace(/yml$/, 'yaml') === planPath(topology).toLowerCase();
   const isOurs = hasOwn ? isRival : namesakes.length === 0 || namesakes.includes(topology);

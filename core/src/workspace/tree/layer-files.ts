@@ -7,9 +7,9 @@ import { kustomizationIn, kustomizationNames, referencesOf } from '../kustomize/
 import type { Layer } from '../kustomize/build/types';
 import { foldersOf, foldersOfDelivery } from '../kustomize/layers';
 import { clusterWords } from '../kustomize/overlays';
-import { isKustomizeInput } from '../kustomize/patches';
+import { isKustomizeInput, isLayerFile } from '../kustomize/patches';
 import { isPlacementName, isPlanName, mayBelong, namesToSearch } from '../neighbours';
-import { folderOf, nameOf, relativePath } from '../paths';
+import { folderOf, nameOf, relativePath, sameFolder } from '../paths';
 import type { FileView, Located } from './file-view';
 import { isSearchedFolder } from './subfolders';
 
@@ -33,12 +33,20 @@ const maxSources = 2000;
 /** How many folders above a file may have a kustomization that lists it. */
 const maxLevelsUp = 3;
 
+const levelsUp = Array.from({ length: maxLevelsUp + 1 }, (_, up) => '../'.repeat(up));
+
 const none = { searched: [], layers: [], sources: [], tried: [], unread: [] };
 
 const mentionsCluster = remembered(({ text }: { readonly text: string }) => clusterWords.test(text));
 
+const mentionsComponent = ({ text }: { readonly text: string }) => /^kind: *["']?Component/m.test(text);
+
 /** Returns what has been found so far. One file names the next, so ask again after loading them. */
 export function layerFilesOf<F extends Located>(main: F, view: FileView<F>): LayerFiles<F> {
+  // A scenario runs on what the overlay of its topology renders.
+  const topology = view.referencesOf(main)?.scenario?.topology?.value;
+  const named = topology === undefined ? undefined : view.locate(main, topology);
+  if (named && !view.referencesOf(named)?.scenario) return layerFilesOf(named, view);
   const loaded = view.loaded(main);
   const hasKustomization = kustomizationsBeside(main, view).length > 0;
   const isConcerned =
@@ -46,38 +54,42 @@ export function layerFilesOf<F extends Located>(main: F, view: FileView<F>): Lay
     (isPlanName(main.path) || isPlacementName(main.path)
       ? hasKustomization || isKustomizeInput(main.path, loaded.text)
       : mentionsCluster(loaded) || isKustomizeInput(main.path, loaded.text));
-  if (!isConcerned) return none;
+  if (loaded === undefined || !isConcerned) return none;
+  const isBeside = isPlanName(main.path) || isPlacementName(main.path);
+  const near = [main, ...levelsUp.flatMap((folder) => kustomizationsIn(folder, main, view))];
+  // Most kustomizations of a repository are those of other applications, and need no search for their overlays.
+  const nearListings = new Listings(view, near);
+  const isListing = (file: F) =>
+    !isLayerFile(main.path, loaded.text) &&
+    ((isBeside && sameFolder(file.path, main.path)) ||
+      nearListings.of(file).some(({ path }) => path === main.path));
+  const own = nearListings.closureOf([main, ...near.filter(isListing)]).sources;
+  const leadsToCluster = (files: readonly F[], words = mentionsCluster) =>
+    files.some((file) => [view.loaded(file)].some((text) => text !== undefined && words(text)));
+  if (!leadsToCluster(own) && !leadsToCluster(own, mentionsComponent))
+    return { ...none, searched: near, tried: own };
   const searched = [
-    ...new Map(
-      [main, ...layersAround(main, hasKustomization, view)].map((file) => [file.path, file]),
-    ).values(),
+    ...new Map([...near, ...layersAround(main, view)].map((file) => [file.path, file])).values(),
   ];
   const listings = new Listings(view, searched);
   // A layer includes the file if it lists the file, or a layer that does.
-  const reached = new Set([main.path]);
-  if (isPlanName(main.path) || isPlacementName(main.path))
-    for (const { path } of kustomizationsBeside(main, view)) reached.add(path);
+  const reached = new Set([main, ...near.filter(isListing)].map(({ path }) => path));
   for (let size = 0; size < reached.size; ) {
     size = reached.size;
     for (const file of searched)
       if (listings.of(file).some(({ path }) => reached.has(path))) reached.add(file.path);
   }
-  const sources = new Map(searched.flatMap((file) => (reached.has(file.path) ? [[file.path, file]] : [])));
-  const unread: F[] = [];
-  // The loop also visits the files that it adds.
-  for (const file of sources.values())
-    for (const listed of listings.of(file))
-      if (sources.size < maxSources) sources.set(listed.path, listed);
-      else if (!sources.has(listed.path)) unread.push(listed);
-  const all = [...sources.values()];
-  const leadsToCluster = all.some((file) => {
-    const text = view.loaded(file);
-    return text !== undefined && mentionsCluster(text);
-  });
-  const layers = all.filter((file) => listings.layersOf(file).length > 0);
-  return leadsToCluster
-    ? { searched, layers, sources: all, tried: [], unread }
-    : { ...none, searched, tried: all };
+  const { sources, unread } = listings.closureOf(searched.filter(({ path }) => reached.has(path)));
+  const layers = sources.filter((file) => listings.layersOf(file).length > 0);
+  return leadsToCluster(sources)
+    ? { searched, layers, sources, tried: [], unread }
+    : { ...none, searched, tried: sources };
+}
+
+/** `folder` is relative to that of `from`, and is empty or ends with `/`. */
+function kustomizationsIn<F extends Located>(folder: string, from: F, view: FileView<F>): F[] {
+  const inside = view.locate(from, `${folder}kustomization.yaml`);
+  return inside ? kustomizationsBeside(inside, view) : [];
 }
 
 function kustomizationsBeside<F extends Located>(file: F, view: FileView<F>): F[] {
@@ -85,15 +97,11 @@ function kustomizationsBeside<F extends Located>(file: F, view: FileView<F>): F[
   return kustomizationNames.flatMap((name) => (names.includes(name) && view.locate(file, name)) || []);
 }
 
-/** Returns the layers above a file and beside it. For a folder with a kustomization, also those below its parent. */
-function layersAround<F extends Located>(main: F, hasKustomization: boolean, view: FileView<F>): F[] {
+/** Returns the objects of Flux and Argo CD beside a file, and the kustomizations below the parent of the nearest one. */
+function layersAround<F extends Located>(main: F, view: FileView<F>): F[] {
   const inside = (folder: string) => view.locate(main, `${folder}kustomization.yaml`);
-  const at = (folder: string) => {
-    const file = inside(folder);
-    return file ? kustomizationsBeside(file, view) : [];
-  };
-  const above = Array.from({ length: maxLevelsUp + 1 }, (_, up) => '../'.repeat(up));
-  const home = hasKustomization ? '' : above.find((folder) => at(folder).length > 0);
+  const at = (folder: string) => kustomizationsIn(folder, main, view);
+  const home = levelsUp.find((folder) => at(folder).length > 0);
   // Bases and components are often kept together, one level further down.
   const isGrouped = /^(?:bases?|components?)$/.test(
     nameOf(folderOf(folderOf(inside(home ?? '')?.path ?? ''))),
@@ -107,7 +115,7 @@ function layersAround<F extends Located>(main: F, hasKustomization: boolean, vie
   }
   const beside = [...namesToSearch(view.namesBeside(main)).filter(mayBelong), '../ks.yaml'];
   return [
-    ...[...above, ...folders].flatMap(at),
+    ...folders.flatMap(at),
     ...beside.flatMap((name) => view.locate(main, name) ?? []).filter((file) => hasDeliveries(file, view)),
     ...(view.deliveryFiles?.() ?? []),
   ];
@@ -173,6 +181,18 @@ class Listings<F extends Located> {
     ]);
     this.listed.set(file.path, listed);
     return listed;
+  }
+
+  /** Returns some files with all that they list, directly or not. */
+  closureOf(files: readonly F[]): { sources: F[]; unread: F[] } {
+    const sources = new Map(files.map((file) => [file.path, file]));
+    const unread: F[] = [];
+    // The loop also visits the files that it adds.
+    for (const file of sources.values())
+      for (const listed of this.of(file))
+        if (sources.size < maxSources) sources.set(listed.path, listed);
+        else if (!sources.has(listed.path)) unread.push(listed);
+    return { sources: [...sources.values()], unread };
   }
 
   /** The root of the repository is not known, so each folder above the object is tried. */

@@ -10,6 +10,7 @@ import { earlierListsFolder } from '../../input/import/history/history';
 import { isKubectlName } from '../../input/import/kubectl/file-names';
 import { isFoundList } from '../../input/import/kubectl/found';
 import { baseDirective, type InputFile, type ReadFile } from '../files';
+import { isKustomization } from '../kustomize/build/kustomization';
 import {
   baseInOtherFolder,
   clusterFilesFor,
@@ -23,7 +24,6 @@ import {
   isPlanName,
   isScenarioName,
   isUnassignedPlacement,
-  isWorthReading,
   maxRelatedFiles,
   mayBelong,
   namesToSearch,
@@ -33,11 +33,11 @@ import {
 } from '../neighbours';
 import { commonFolder, isSameName, resolvePath, sameFolder } from '../paths';
 import { planPath } from '../plans';
-import { analyseFile } from '../workspace';
 import type { CandidateFile, FileView, Located, NeighbourFile, References } from './file-view';
 import { foundFiles, mayBeRead } from './found-files';
 import { mayMatter } from './harmless-names';
 import { type LayerFiles, layerFilesOf } from './layer-files';
+import { memoryView } from './memory-view';
 import { roleInState } from './saved-state';
 import { filesBelow, namesAmong } from './subfolders';
 
@@ -345,30 +345,33 @@ export function referencesIn(file: ReadFile | undefined): References | undefined
 export function withNeighbours(path: string, folder: readonly InputFile[]): InputFile[] {
   const main = folder.find((file) => file.path === path);
   if (main === undefined) return [];
-  // An old list of kubectl does not describe the running cluster.
-  const files = folder.filter(
-    (file) => file === main || (isWorthReading(file.path, file.text) && !isFoundList(file.path, file.text)),
-  );
-  const analyses = new Map(files.map(({ path, text }) => [path, analyseFile(path, text)]));
-  const neighbours = neighbourhoodOf<Located>(main, {
-    locate: (from, name) => ({ path: resolvePath(from.path, name) }),
-    namesBeside: (from) =>
-      namesAmong(
-        folder.map((file) => file.path),
-        commonFolder([from.path]),
-      ),
-    referencesOf: (file) => referencesIn(analyses.get(file.path)),
-    analysed: (file) => analyses.get(file.path),
-    loaded: (file) => folder.find((one) => one.path === file.path),
-  });
+  const byPath = new Map(folder.map((file) => [file.path, file]));
+  const view = memoryView(path, [...byPath.keys()], byPath);
   return [
     main,
-    ...neighbours.flatMap(({ file: { path }, link, flags: { isAmbiguous, foundAs } }) =>
-      (link === 'layered' ? folder : foundAs ? [] : files)
-        .filter((file) => file.path === path)
-        .map((file) => ({ ...file, companion: true as const, ...(isAmbiguous && { isAmbiguous }) })),
-    ),
+    ...neighbourhoodOf<Located>(main, view).flatMap(({ file, link, flags: { isAmbiguous, foundAs } }) => {
+      const found =
+        link === 'layered' || (!foundAs && view.analysed(file)) ? byPath.get(file.path) : undefined;
+      return found ? { ...found, companion: true as const, ...(isAmbiguous && { isAmbiguous }) } : [];
+    }),
   ];
+}
+
+/** Returns a function that lists the files to load for the layer at `path`. Call it again after adding them to `loaded`. */
+export function layeredCandidates(
+  path: string,
+  paths: readonly string[],
+  loaded: ReadonlyMap<string, InputFile>,
+): () => string[] {
+  const view = memoryView(path, paths, loaded);
+  return () =>
+    candidatesFor<Located>({ path }, view).flatMap(({ file, link }) =>
+      link === 'layered' ||
+      isKustomization(file.path) ||
+      (mayBelong(file.path) && !isDumpName(file.path) && !isEarlierListName(file.path))
+        ? file.path
+        : [],
+    );
 }
 
 /** Returns the files of a tree that the search may read with `path`, judging only by their names. */

@@ -21,6 +21,8 @@ const rows: Readonly<Record<string, readonly string[]>> = {
     'url: s3://b/p?region=eu&secret-access-key=⟦a/b⟧&x=1',
     'dsn: ⟦user:a b⟧@tcp(db:4000)/',
     'env: [{ value: ⟦a⟧, name: TOKEN }, { name: TZ, value: UTC }]',
+    '[{ op: add, path: /spec/a/password, value: ⟦a⟧ }, { op: add, path: /spec/tikv/replicas, value: 3 }]',
+    'patch: |\n  - { op: replace, path: /spec/tidb/env/0/value, value: ⟦a⟧ }',
     'args: [--password, ⟦a⟧, --token=⟦b⟧, -u, root, -p⟦c⟧]',
     'kind: Secret\nstringData: { root: ⟦a⟧ }',
     'config: |\n  [s3]\n  bucket = "b"\n  secret-access-key = "⟦a#b⟧" # why',

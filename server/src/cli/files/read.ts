@@ -5,7 +5,7 @@
 
 import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
-import { dirname, isAbsolute, join } from 'node:path';
+import { basename, dirname, isAbsolute, join } from 'node:path';
 import { limits, type Message, message } from '#core/base';
 import { kindByName, looksPasted } from '#core/input';
 import {
@@ -14,7 +14,9 @@ import {
   type InputFile,
   isDumpName,
   isFoundList,
+  isLayerFile,
   isPlanName,
+  resolvePath,
 } from '#core/workspace';
 import { decode } from '../../files/decode';
 import { fileMessages, whyUnreadable } from '../../files/input-file';
@@ -25,7 +27,8 @@ import type { Terminal } from '../terminal';
 import { inputTooLongMessage, readAtMost, readStream } from './bounded';
 import { hasLateTopology, isYamlName, readFirstBytes } from './candidates';
 import { expandOperand, unreadableMessage } from './expand';
-import { absolutePath, displayPath, inRealFolder, realPath } from './location';
+import { absolutePath, displayPath, inRealFolder } from './location';
+import { inRealFolders, withPaths } from './other-paths';
 import { type LocatedFile, RelatedFileLoader } from './related-files';
 import { parseRevisionOperand, type RevisionOperand, withRevision } from './revision';
 import { SettingsLookup } from './settings';
@@ -139,7 +142,17 @@ async function readOnDisk(
 ): Promise<InputSet> {
   const operands = await readOperands(paths, terminal, stdinFilename);
   const related = await readRelatedFiles(operands.filesByAbsolutePath, withDumps, terminal);
-  if (!related.hasLeftLink) return withRelatedFiles(operands, related.files, terminal.cwd);
+  if (!related.hasLeftLink) {
+    if (related.wayBack === '') return withRelatedFiles(operands, related.files, terminal.cwd);
+    // An overlay outside the working folder names its base as `../base`, so the base's files need such paths too.
+    const renamed = withPaths(operands, (path) => resolvePath(related.wayBack, path));
+    const { files } = await readRelatedFiles(renamed.filesByAbsolutePath, withDumps, terminal);
+    const leadsBack = ({ file: { path, text } }: LocatedFile) =>
+      !path.startsWith(related.wayBack) && isLayerFile(path, text) && text.includes(basename(terminal.cwd));
+    return files.some(leadsBack)
+      ? withRelatedFiles(renamed, files, terminal.cwd)
+      : withRelatedFiles(operands, related.files, terminal.cwd);
+  }
   // The core finds `../base.yaml` by its display path. Behind a linked folder, only real folders give the right one.
   const moved = inRealFolders(operands, terminal.cwd);
   const { files } = await readRelatedFiles(moved.filesByAbsolutePath, withDumps, terminal);
@@ -255,22 +268,6 @@ function isSavedDump(path: string): boolean {
   return isDumpName(path) && !['rules', undefined].includes(kindByName(path));
 }
 
-/** Returns the same files under the paths that they have in their real folders. */
-function inRealFolders(operands: Operands, cwd: string): Operands {
-  const realPathOf = (path: string) =>
-    displayPath(inRealFolder(absolutePath(cwd, path)), cwd, isAbsolute(path));
-  const moved = (file: InputFile) => ({ ...file, path: realPathOf(file.path) });
-  return {
-    ...operands,
-    files: operands.files.map(moved),
-    filesByAbsolutePath: new Map(
-      [...operands.filesByAbsolutePath].map(([path, file]) => [inRealFolder(path), file && moved(file)]),
-    ),
-    roots: operands.roots.flatMap((root) => [inRealFolder(root), realPath(root)]),
-    ...(operands.stdinPath === undefined ? {} : { stdinPath: realPathOf(operands.stdinPath) }),
-  };
-}
-
 /** Joins the operands with their related files and their settings files. */
 async function withRelatedFiles(
   { files, filesByAbsolutePath, roots, ...operands }: Operands,
@@ -342,7 +339,7 @@ async function readRelatedFiles(
   filesByAbsolutePath: ReadonlyMap<string, InputFile | undefined>,
   withDumps: boolean,
   terminal: Terminal,
-): Promise<{ readonly files: LocatedFile[]; readonly hasLeftLink: boolean }> {
+): Promise<{ readonly files: LocatedFile[]; readonly hasLeftLink: boolean; readonly wayBack: string }> {
   // The search of a folder also finds `state/rules.json`. Beside a topology, that is a dump and no file of rules.
   // Likewise, only its manifest makes `pods.json` a list of kubectl.
   const isOutput = ({ path, text, inFolder }: InputFile) =>
@@ -356,7 +353,7 @@ async function readRelatedFiles(
   const loader = new RelatedFileLoader(givenFiles, withDumps, terminal);
   const relatedFiles: LocatedFile[] = [];
   for (const [absolute, file] of givenFiles) relatedFiles.push(...(await loader.loadFor({ file, absolute })));
-  return { files: relatedFiles, hasLeftLink: loader.hasLeftLink };
+  return { files: relatedFiles, hasLeftLink: loader.hasLeftLink, wayBack: loader.wayBack };
 }
 
 /** Reads one file, or returns an error message. */

@@ -13,6 +13,7 @@ import {
   isDumpName,
   isHistoryName,
   isInState,
+  isKustomization,
   isKustomizeInput,
   isPlanName,
   isSameName,
@@ -27,7 +28,7 @@ import { maxBytesOf, toRelatedFile } from '../../files/input-file';
 import { listedName, nodeDisk } from '../../files/node-disk';
 import { readText } from '../../files/read-text';
 import type { Terminal } from '../terminal';
-import { absolutePath } from './location';
+import { absolutePath, displayPath } from './location';
 import { readDump } from './state';
 
 /** A file with its absolute path. */
@@ -59,6 +60,8 @@ export class RelatedFileLoader implements FileView<Location> {
   private readonly locations = new Map<string, Location | undefined>();
   /** True once a file has named another by a `..` that leaves a linked folder. */
   hasLeftLink = false;
+  /** The longest path, such as `../base/`, by which the search for overlays has come back to the working folder. */
+  wayBack = '';
 
   /** `givenFiles` has the files of the run by absolute path. `withDumps` is false if `--state` names the dumps. */
   constructor(
@@ -146,7 +149,12 @@ export class RelatedFileLoader implements FileView<Location> {
         return undefined;
       const absolute = absolutePath(folder, name);
       this.hasLeftLink ||= absolute !== resolve(folder, name);
-      return { path: resolvePath(from.path, name), absolute };
+      const path = resolvePath(from.path, name);
+      const inside = isKustomization(path) ? displayPath(absolute, this.terminal.cwd, false) : path;
+      const wayBack =
+        path.startsWith('../') && !inside.startsWith('../') ? path.slice(0, -inside.length) : '';
+      if (wayBack.length > this.wayBack.length) this.wayBack = wayBack;
+      return { path, absolute };
     });
   }
 

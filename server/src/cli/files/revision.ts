@@ -6,9 +6,10 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { type Message, message, tr } from '#core/base';
-import { isFoundList, mayBelong, toReadWith } from '#core/workspace';
+import { type InputFile, isFoundList, isKustomization, mayBelong, toReadWith } from '#core/workspace';
 import { decode } from '../../files/decode';
-import { Git } from '../../git';
+import { Git, type GitEntry } from '../../git';
+import { layeredFilesIn } from '../../git-layers';
 
 const notInGit = tr(
   '{operand} is not a file, and git cannot show it: {reason}. Give the old file itself, or REVISION:PATH in a checkout that has this history.',
@@ -52,14 +53,23 @@ export async function withRevision<T>(
     // which are picked from `entry.files`.
     const filesToCopy = entry.isFolder
       ? entry.files.filter(
-          (file) => mayBelong(file.path) && !/(?:^|\/)state\//.test(file.path.slice(entry.path.length)),
+          (file) =>
+            (mayBelong(file.path) || isKustomization(file.path)) &&
+            !/(?:^|\/)state\//.test(file.path.slice(entry.path.length)),
         )
       : toReadWith(entry.path, entry.files);
-    for (const file of filesToCopy) {
-      const bytes = await git.readBlob(file.id);
-      if (file.path !== entry.path && isFoundList(file.path, decode(bytes))) continue;
-      await mkdir(dirname(join(temporaryFolder, file.path)), { recursive: true });
-      await writeFile(join(temporaryFolder, file.path), bytes);
+    const blobs = new Map<string, Buffer>();
+    const textOf = async ({ path, id }: GitEntry['files'][number]) => {
+      const bytes = await git.readBlob(id);
+      blobs.set(path, bytes);
+      return decode(bytes);
+    };
+    const texts: InputFile[] = [];
+    for (const file of filesToCopy) texts.push({ path: file.path, text: await textOf(file) });
+    for (const { path, text } of [...texts, ...(await layeredFilesIn(git, revision, texts, textOf))]) {
+      if (path !== entry.path && isFoundList(path, text)) continue;
+      await mkdir(dirname(join(temporaryFolder, path)), { recursive: true });
+      await writeFile(join(temporaryFolder, path), blobs.get(path) ?? '');
     }
     return await read(`./${entry.path}`, temporaryFolder);
   } catch (error) {

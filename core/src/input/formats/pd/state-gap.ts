@@ -2,6 +2,7 @@
 
 import { type Message, message, tr } from '../../../base/messages/message';
 import { type Cluster, isTiKV } from '../../cluster/cluster';
+import { writtenPath } from '../../cluster/rendered-path';
 import type { UnmatchedOutput } from '../../cluster/running';
 import { isDownState } from '../../cluster/shown';
 import { storeAddressOf } from './match';
@@ -18,7 +19,7 @@ export function mismatchMessage({ path, instances }: Cluster, { address }: Unmat
   const store = instances.find(isTiKV);
   const args = {
     listed: address,
-    topology: path.replace(/.*\//, ''),
+    topology: writtenPath(path).replace(/.*\//, ''),
     written: store ? storeAddressOf(store) : '–',
   };
   return message(dumpMessages.noCluster, args);

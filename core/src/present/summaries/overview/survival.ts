@@ -30,6 +30,8 @@ export function survivalOf(
   });
   const { now, outcome } = result;
   if (now && outcome.status === 'failed') return { survives: null, survival: cell('failed', messages.down) };
+  // A patch that is not applied may change every figure.
+  if (outcome.decidedBy === 'patches') return { survives: null, survival: cell('unknown', messages.unknown) };
   const likely = survivedLevel(levels);
   const survived = likely ? levels.slice(0, levels.indexOf(likely) + 1) : [];
   const guessed = survived.findIndex(({ one }) => one && serviceBreach(one.example)?.status === 'unknown');

@@ -26,7 +26,7 @@ const headings = {
 
 const messages = {
   unusable: tr('files cannot be used'),
-  base: tr('base only'),
+  base: tr('see below'),
   orLater: tr('{when} or later'),
   yearOrLater: tr('{year} or later'),
   enough: tr('no end in sight'),
