@@ -7,10 +7,10 @@ import { fingerprint } from '../base/findings/fingerprint';
 import { wholePlaceOf } from '../base/findings/underline';
 import { writesSecret } from '../base/findings/without-secrets';
 import { render } from '../base/messages/message';
+import { writtenPath } from '../base/text/rendered-path';
 import type { TextRange } from '../base/text/tree/lines';
 import type { Place } from '../base/text/tree/node';
 import { absolute } from '../base/text/tree/place';
-import { writtenPath } from '../input/cluster/rendered-path';
 import type { CheckedFile, CheckResult, FindingResult, FixResult } from '../model/results/check-result';
 import { countBySeverity } from '../model/results/severity';
 import { wholeClusters } from '../workspace/choose-cluster';
@@ -60,7 +60,9 @@ export function toCheckResult(analysis: Analysis, offered = offeredFixesOf(analy
   // A patch that an overlay applies has been checked in its cluster.
   const isApplied = (path: string) =>
     analysis.layering?.parts.has(path) &&
-    analysis.files.some(({ rendering }) => rendering?.overlay.sources.includes(path));
+    analysis.layering.overlays.some(
+      ({ sources, manifests, built }) => sources.includes(path) && manifests.size + built.deleted.length > 0,
+    );
   const partPaths = new Set(
     analysis.clusters.flatMap(({ fragment, path }) =>
       fragment && !isApplied(path) ? writtenPath(path) : [],

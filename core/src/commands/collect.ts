@@ -7,7 +7,7 @@ import { dumpCommands } from '../answers/diagnosis/advice/collect';
 import { collectScript, standaloneDump } from '../answers/diagnosis/advice/collect-script';
 import { type CommandTarget, commandTargetOf } from '../answers/diagnosis/advice/command-target';
 import type { Result } from '../base/result';
-import { writtenPath } from '../input/cluster/rendered-path';
+import { writtenPath } from '../base/text/rendered-path';
 import { describeCluster } from '../model/description/describe';
 import type { CollectResult } from '../model/results/collect-result';
 import type { InputFile } from '../workspace/files';

@@ -5,9 +5,9 @@ import { withUnfinishedUpgrade } from '../answers/change/running/store-versions'
 import { firstSyntaxError } from '../base/findings/broken-text';
 import { tr } from '../base/messages/message';
 import { type Result, refused } from '../base/result';
+import { writtenPath } from '../base/text/rendered-path';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesWithNodesOf } from '../input/cluster/described-in';
-import { writtenPath } from '../input/cluster/rendered-path';
 import { tooManyNodes } from '../input/formats/count-limits';
 import { isPrinted } from '../model/difference/tiup-filled';
 import type { InputFile } from '../workspace/files';

@@ -3,11 +3,11 @@
  * configuration keys.
  */
 
+export { savedPath, writtenPath } from '../base/text/rendered-path';
 export type { Cluster, DocumentKind, FileSection, Instance, Replication } from './cluster/cluster';
 export { clusterId } from './cluster/cluster-id';
 export { filesOf, isDescribedIn, isIn } from './cluster/described-in';
 export { isMachineLevel, rankOf } from './cluster/level-names';
-export { savedPath, writtenPath } from './cluster/rendered-path';
 export type { Sourced, ValueOrigin } from './cluster/source';
 export { standInsOf } from './cluster/stand-ins';
 export { type NamedSetting, settingsNamed, similarSetting } from './config/find-key';

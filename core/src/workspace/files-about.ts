@@ -1,6 +1,6 @@
+import { overlayKeyOf } from '../base/text/rendered-path';
 import type { Cluster } from '../input/cluster/cluster';
 import { baseOf, filesWithNodesOf } from '../input/cluster/described-in';
-import { overlayKeyOf } from '../input/cluster/rendered-path';
 import { hasPrometheusOf } from '../input/formats/operator/monitors';
 import { setsConfiguredBy } from '../input/formats/operator/tidb-cluster';
 import { storageClassesIn } from '../input/formats/operator/volume-kind';

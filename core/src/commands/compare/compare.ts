@@ -12,9 +12,9 @@ import { type Language, type Message, render, wordingKey } from '../../base/mess
 import { rendered, type Unrendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { Preview, type Steps } from '../../base/steps';
+import { writtenPath } from '../../base/text/rendered-path';
 import type { PlanFlags } from '../../generate/plan/flags';
 import { withFlags } from '../../generate/what-if/flags';
-import { writtenPath } from '../../input/cluster/rendered-path';
 import { describeCluster } from '../../model/description/describe';
 import { timeAssumedBy } from '../../model/results/proposal/change-result';
 import type { ComparedOption, CompareResult } from '../../model/results/proposal/compare-result';

@@ -1,6 +1,7 @@
 /** Lists the files with which an option of `compare` gets a folder of its own. */
 
 import type { Language } from '../../base/messages/message';
+import { savedPath } from '../../base/text/rendered-path';
 import { copiedFiles } from '../../generate/copy/cluster-files';
 import { copiedDumps } from '../../generate/copy/dumps';
 import { copiedLists } from '../../generate/copy/kubectl-lists';
@@ -8,7 +9,6 @@ import { withSettings } from '../../generate/copy/settings';
 import { isFaithful, withTakenOver } from '../../generate/copy/taken-over';
 import { leaderScriptOf } from '../../generate/reshape/leader-rules';
 import { baseOf } from '../../input/cluster/described-in';
-import { savedPath } from '../../input/cluster/rendered-path';
 import { historyPath } from '../../input/import/history/history';
 import { leaderFileNames } from '../../model/description/placement/leader-priorities';
 import type { InputFile } from '../../workspace/files';

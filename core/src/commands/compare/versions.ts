@@ -3,12 +3,12 @@
 import { remembered } from '../../base/collections/remembered';
 import { type Language, tr, translate } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
+import { writtenPath } from '../../base/text/rendered-path';
 import { misplacedCount } from '../../generate/reshape/add';
 import { caveatsOf } from '../../generate/reshape/caveats';
 import { parseEdit } from '../../generate/reshape/cluster-edit';
 import { refusedEdit } from '../../generate/reshape/refused-edit';
 import { editableProposal, withEdit } from '../../generate/reshape/reshape';
-import { writtenPath } from '../../input/cluster/rendered-path';
 import type { InputFile } from '../../workspace/files';
 import type { Note } from '../../workspace/proposal/note';
 import { type OpenedCluster, type Proposal, proposalOf } from '../../workspace/proposal/proposal';

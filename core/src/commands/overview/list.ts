@@ -5,10 +5,10 @@ import { compareTexts } from '../../base/collections/natural';
 import { emptyRefusal, syntaxRefusal } from '../../base/findings/broken-text';
 import { type Message, message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
+import { writtenPath } from '../../base/text/rendered-path';
 import { type Analysis, type AnalysisOptions, analyse } from '../../check/analyse';
 import type { Cluster } from '../../input/cluster/cluster';
 import { baseOf, filesOf, holdsClusters } from '../../input/cluster/described-in';
-import { writtenPath } from '../../input/cluster/rendered-path';
 import type { ClusterNames } from '../../model/results/overview/overview-result';
 import {
   chooseCluster,

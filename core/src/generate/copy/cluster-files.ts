@@ -1,8 +1,8 @@
 /** Copies the files of a cluster for a folder of its own. They keep their paths relative to one another. */
 
 import { applyEdits } from '../../base/text/edit/edit';
+import { savedPath } from '../../base/text/rendered-path';
 import { baseOf, filesOf } from '../../input/cluster/described-in';
-import { savedPath } from '../../input/cluster/rendered-path';
 import { planPath } from '../../input/formats/plan/edit';
 import { baseDirective, type InputFile } from '../../workspace/files';
 import { supportingFiles } from '../../workspace/files-about';

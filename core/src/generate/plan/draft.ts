@@ -3,8 +3,8 @@
 import { databaseRoles } from '../../base/facts/hardware';
 import { type Format, formatIn, type Language, tr } from '../../base/messages/message';
 import { flowText, stringText } from '../../base/text/edit/render';
+import { savedPath } from '../../base/text/rendered-path';
 import type { Cluster } from '../../input/cluster/cluster';
-import { savedPath } from '../../input/cluster/rendered-path';
 import { locationsBySubnet } from '../../input/cluster/subnets';
 import { unnamedZoneSpread } from '../../input/formats/operator/domains';
 import { advisedMachine } from '../../input/formats/plan/advised-machine';

@@ -3,11 +3,11 @@
 import { groupBy } from '../../base/collections/maps';
 import { roleName } from '../../base/facts/roles';
 import { type Message, message, tr } from '../../base/messages/message';
+import { writtenPath } from '../../base/text/rendered-path';
 import { limits } from '../../base/text/tree/limits';
 import type { Place } from '../../base/text/tree/node';
 import { asScalar, find } from '../../base/text/tree/walk';
 import type { Cluster } from '../cluster/cluster';
-import { writtenPath } from '../cluster/rendered-path';
 import { setsReplicas, sqlTableName } from '../cluster/tiflash-statements';
 import { requestedPods } from './operator/pods';
 

@@ -4,6 +4,7 @@
  */
 
 import { type Message, message } from '../../base/messages/message';
+import { writtenPath } from '../../base/text/rendered-path';
 import { booleanOf } from '../../base/text/tree/scalar';
 import { asMap } from '../../base/text/tree/walk';
 import { type ClusterView, clusterView, noRules } from '../../engines/placement/model/cluster-view';
@@ -14,7 +15,6 @@ import type { RuleSet } from '../../engines/placement/rules/rule-set';
 import type { RaftstoreSettings } from '../../engines/raft/tikv/settings';
 import { asRunning, dumpedCommandsOf, isAssumedLeaving } from '../../input/cluster/as-running';
 import type { Cluster } from '../../input/cluster/cluster';
-import { writtenPath } from '../../input/cluster/rendered-path';
 import type { RunningRegions } from '../../input/cluster/running';
 import { podsWithAssumedZone, withUnnamedZones } from '../../input/formats/operator/domains';
 import { withMonitorPods } from '../../input/formats/operator/monitors';

@@ -13,7 +13,7 @@ import { build } from './build/build';
 import type { Layer } from './build/types';
 import { commandOf } from './layers';
 import { overlaysOf } from './lineage';
-import { errorsOf, fileOf, isDelivered, type Overlay } from './overlays';
+import { type BuiltOverlay, errorsOf, fileOf, isDelivered } from './overlays';
 import { isSameObject } from './patches';
 import { keepsSpecs, renderingAt, writtenLine } from './rendered-files';
 
@@ -103,7 +103,7 @@ export function unappliedKey({ path }: Cluster, { files }: Workspace): string | 
   return name && `\`${name.length > maxKeyLength ? `${name.slice(0, maxKeyLength)}…` : name}\``;
 }
 
-function gapArgs({ layer, built }: Overlay, workspace: Workspace) {
+function gapArgs({ layer, built }: BuiltOverlay, workspace: Workspace) {
   const gaps = built.gaps.map(({ at, name }) => `\`${name}\` (${lineOf(at, workspace)})`);
   return { gaps: listed(gaps), command: commandOf(layer) };
 }
@@ -189,7 +189,7 @@ export function overlayNotes(cluster: Cluster, workspace: Workspace): Message[] 
 }
 
 /** Returns why an overlay gives no answer: Kustomize would fail, or all its manifests come from elsewhere. */
-export function overlayProblem(overlay: Overlay | undefined, workspace: Workspace): Message | undefined {
+export function overlayProblem(overlay: BuiltOverlay | undefined, workspace: Workspace): Message | undefined {
   if (overlay === undefined) return undefined;
   const [error] = errorsOf(overlay.built);
   if (error) return message(messages.fails, { place: lineOf(error.at, workspace), problem: error.message });

@@ -19,7 +19,7 @@ import type { Build, BuiltObject, FileTree, Layer } from './build/types';
 import { type SourceFile, treeOf } from './file-tree';
 import { layersIn, topsAmong } from './layers';
 
-export interface Overlay {
+export interface BuiltOverlay {
   readonly layer: Layer;
   readonly built: Build;
   /** The files that only this overlay has: its own, and the patches and resources that it lists in its folder. */
@@ -35,7 +35,7 @@ export interface Overlay {
 /** What the layers make of the files of a run. */
 export interface Layering {
   readonly tree: FileTree;
-  readonly overlays: readonly Overlay[];
+  readonly overlays: readonly BuiltOverlay[];
   /** The layers that lead to a cluster, overlays or not. */
   readonly layers: readonly Layer[];
   /** The manifests that reach Kubernetes only through overlays. */
@@ -69,7 +69,7 @@ export function layeringOf(files: readonly SourceFile[]): Layering | undefined {
     topsAmong(layers, tree).flatMap((top) => build(top, tree).objects.filter(isOfCluster)),
     (object) => object.layers.findLast((layer) => overlays.has(layer)),
   );
-  const all = [...overlays].map((layer): Overlay => {
+  const all = [...overlays].map((layer): BuiltOverlay => {
     const built = build(layer, tree);
     const byFile = groupBy(built.objects, fileOf);
     const manifests = new Map([...byFile].filter(([, objects]) => objects.some(bearsOnCluster)));

@@ -1,10 +1,10 @@
 /** Detects TidbCluster manifests that are patches of another manifest. */
 
 import type { Finding } from '../../base/findings/finding';
+import { overlayKeyOf } from '../../base/text/rendered-path';
 import type { ParsedFile } from '../../base/text/tree/node';
 import { asMap, asScalar, find, itemsAt } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
-import { overlayKeyOf } from '../../input/cluster/rendered-path';
 import { isArgoOverride, mayHaveDeliveries } from '../../input/formats/gitops';
 import type { ReadFile } from '../files';
 import { resolvePath } from '../paths';

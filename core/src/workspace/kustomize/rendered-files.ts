@@ -3,23 +3,23 @@
  * any manifest. `writtenPlaces` leads from its text back to the user's files.
  */
 
+import { renderedPath } from '../../base/text/rendered-path';
 import { LineIndex } from '../../base/text/tree/lines';
 import type { ParsedFile, Place } from '../../base/text/tree/node';
 import { absolute, sourceOf } from '../../base/text/tree/place';
 import { mapAt, textAt } from '../../base/text/tree/walk';
 import type { Cluster, DocumentKind } from '../../input/cluster/cluster';
 import { filesOf } from '../../input/cluster/described-in';
-import { renderedPath } from '../../input/cluster/rendered-path';
 import type { ReadFile } from '../files';
 import { folderOf, nameOf } from '../paths';
 import type { BuiltObject } from './build/types';
-import type { Layering, Overlay } from './overlays';
+import type { BuiltOverlay, Layering } from './overlays';
 import { originsOf } from './rendered/origins';
 import { printObjects } from './rendered/print';
 
 /** What a rendered file was made from. */
 export interface Rendering {
-  readonly overlay: Overlay;
+  readonly overlay: BuiltOverlay;
   /** The objects of its documents. */
   readonly objects: readonly BuiltObject[];
   /** The paths of the same manifest in the overlays below, the nearest first, and last that of the user's file. */
@@ -63,7 +63,7 @@ export function renderedTexts({ overlays, tree }: Layering): RenderedText[] {
 }
 
 /** Returns the paths of an overlay's rendered files by those of its manifests. Namesakes get their folder's name too. */
-function pathsFor({ layer, manifests, ownFiles }: Overlay, taken: Set<string>): Map<string, string> {
+function pathsFor({ layer, manifests, ownFiles }: BuiltOverlay, taken: Set<string>): Map<string, string> {
   const sources = [...manifests.keys()];
   const names = sources.map(nameOf);
   // One folder may have several objects of Flux or Argo CD.

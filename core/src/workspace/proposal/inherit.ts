@@ -1,10 +1,10 @@
 /** Gives a proposed cluster all that it does not state itself: today's rules, policies, variables, version and running state. */
 
+import { savedPath } from '../../base/text/rendered-path';
 import { asRunning, undeployedStores, withoutOfflineMarks } from '../../input/cluster/as-running';
 import type { Cluster, Role } from '../../input/cluster/cluster';
 import { baseOf } from '../../input/cluster/described-in';
 import type { Placement } from '../../input/cluster/placement';
-import { savedPath } from '../../input/cluster/rendered-path';
 import { isOnOrder } from '../../input/cluster/stand-ins';
 import { withFormerSubnets } from '../../input/cluster/subnets';
 import { variablesAfter } from '../../input/cluster/variables';

@@ -4,8 +4,8 @@
  */
 
 import { remembered } from '../../base/collections/remembered';
+import { overlayKeyOf } from '../../base/text/rendered-path';
 import type { Cluster } from '../../input/cluster/cluster';
-import { overlayKeyOf } from '../../input/cluster/rendered-path';
 import { isTemplateName } from '../../input/formats/sniff';
 import type { ReadFile } from '../files';
 import { folderOf } from '../paths';

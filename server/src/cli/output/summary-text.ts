@@ -16,12 +16,14 @@ import {
   type TitledPart,
   toValue,
 } from '#core/present';
+import { isKustomization } from '#core/workspace';
 import { outcomeLine } from '../text/outcome';
 import { screen as terminal, wrapParagraph } from '../text/screen';
 import { fittedTable, fullTable } from '../text/summary-table';
 import type { PrintOptions } from './check-text';
 
 const aboutFile = tr('This answer is about {path}.');
+const aboutOverlay = tr('This answer is about what {path} renders.');
 
 /** Lines that belong together. A blank line separates two blocks. */
 type Block = readonly string[];
@@ -58,9 +60,13 @@ function joinBlocks(blocks: readonly Block[]): string {
 function headBlocks(screen: Screen, print: Options): Block[] {
   const { outcome, sentence, reason, subject, path, diff, table, figures } = screen;
   const { style } = print;
+  // No file shows an overlay's cluster, so the reader must learn that its patches are applied.
+  const isOverlay = path !== undefined && isKustomization(path);
   const firstSubject =
-    path === undefined ? subject.join(' · ') : formatIn(print.language)(aboutFile, { path });
-  const about = print.all ? subject.join(' · ') : print.namesSubject && firstSubject;
+    path === undefined
+      ? subject.join(' · ')
+      : formatIn(print.language)(isOverlay ? aboutOverlay : aboutFile, { path });
+  const about = print.all ? subject.join(' · ') : (print.namesSubject || isOverlay) && firstSubject;
   return [
     [
       outcomeLine({ ...outcome, headline: sentence }, style),

@@ -1,8 +1,8 @@
 /** Says why the given lists of stores do not show which of a cluster's stores are up. */
 
 import { type Message, message, tr } from '../../../base/messages/message';
+import { writtenPath } from '../../../base/text/rendered-path';
 import { type Cluster, isTiKV } from '../../cluster/cluster';
-import { writtenPath } from '../../cluster/rendered-path';
 import type { UnmatchedOutput } from '../../cluster/running';
 import { isDownState } from '../../cluster/shown';
 import { storeAddressOf } from './match';

@@ -5,10 +5,10 @@ import { checkEdits } from '../../../base/text/edit/checked-edits';
 import { setPath } from '../../../base/text/edit/edit';
 import { doubleQuoted, type EditValue, pairLines } from '../../../base/text/edit/render';
 import { parseFile } from '../../../base/text/parse';
+import { savedPath } from '../../../base/text/rendered-path';
 import type { Edit } from '../../../base/text/tree/node';
 import { absolute } from '../../../base/text/tree/place';
 import { asMap, find, mapAt } from '../../../base/text/tree/walk';
-import { savedPath } from '../../cluster/rendered-path';
 import type { Plan } from './plan';
 
 /** A temporary value that is inserted with a new key. Its position shows where the real value belongs. */

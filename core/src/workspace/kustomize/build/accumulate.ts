@@ -13,8 +13,8 @@ import {
   type Entry,
   fail,
   failToRead,
+  type LayerPart,
   newDraft,
-  type Part,
 } from './draft';
 import { decodedEntryOf, localPath, objectsIn, readFile } from './files';
 import { fieldOf, listOf, shapeFaults, textOf } from './keys';
@@ -73,10 +73,10 @@ export function checkKustomization(draft: Draft, { path, root, folder }: Layer):
  * Applies a kustomization to a draft. Flux and Argo CD edit the kustomization's file, so their edits are a further part:
  * its lists follow the kustomization's, and its namespace, prefix and suffix replace the kustomization's.
  */
-export function accumulate(draft: Draft, parts: readonly Part[], stack: Stack): void {
-  const named = (part: Part, ...keys: string[]) =>
+export function accumulate(draft: Draft, parts: readonly LayerPart[], stack: Stack): void {
+  const named = (part: LayerPart, ...keys: string[]) =>
     keys.flatMap((key) => listOf(part.edits, key)).flatMap((item) => asScalar(item) ?? []);
-  const last = (key: string, apply: (part: Part, pair: Pair) => void) => {
+  const last = (key: string, apply: (part: LayerPart, pair: Pair) => void) => {
     const part = parts.findLast(({ edits }) => textOf(edits, key) !== '');
     const pair = fieldOf(part?.edits, key);
     if (part && pair) apply(part, pair);
@@ -133,7 +133,13 @@ export function isRefused(draft: Draft, at: Place, depth = 0): boolean {
 }
 
 /** Returns whether a kustomization may be included, and reports why not. Source: Kustomize, `errIfArgEqualOrHigher`. */
-function mayInclude(draft: Draft, { layer: owner }: Part, layer: Layer, at: Place, stack: Stack): boolean {
+function mayInclude(
+  draft: Draft,
+  { layer: owner }: LayerPart,
+  layer: Layer,
+  at: Place,
+  stack: Stack,
+): boolean {
   if (stack.includes(layer) || stack.length >= buildLimits.depth) {
     draft.isCut = true;
     if (!isRefused(draft, at, stack.length)) failToRead(draft, at, messages.cycle, { path: layer.path });
@@ -146,7 +152,7 @@ function mayInclude(draft: Draft, { layer: owner }: Part, layer: Layer, at: Plac
 }
 
 /** Adds the objects of a file, or of the kustomization in a folder. */
-export function addResource(draft: Draft, part: Part, path: string, at: Place, stack: Stack): void {
+export function addResource(draft: Draft, part: LayerPart, path: string, at: Place, stack: Stack): void {
   const layer = kustomizationIn(path, draft.tree);
   if (layer === undefined) {
     const file = readFile(draft, path, at);
@@ -174,7 +180,7 @@ export function addResource(draft: Draft, part: Part, path: string, at: Place, s
   draft.size += inner.size;
 }
 
-function addComponent(draft: Draft, owner: Part, name: ScalarNode, stack: Stack): void {
+function addComponent(draft: Draft, owner: LayerPart, name: ScalarNode, stack: Stack): void {
   const path = localPath(draft, name, owner);
   if (path === undefined) return;
   const layer = kustomizationIn(path, draft.tree);

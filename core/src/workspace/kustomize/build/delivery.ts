@@ -19,7 +19,7 @@ import { isTemplate } from '../../../base/text/yaml/templates';
 import { type GitOpsSource, isArgoOverride } from '../../../input/formats/gitops';
 import { nameOf } from '../../paths';
 import { accumulate, addResource, checkKustomization, isRefused } from './accumulate';
-import { addGap, changed, type Draft, failToRead, newDraft, type Part } from './draft';
+import { addGap, changed, type Draft, failToRead, type LayerPart, newDraft } from './draft';
 import { decodedEntryOf, entryOf, objectsIn, readFile } from './files';
 import { identityOf } from './identity';
 import { fieldOf, textOf } from './keys';
@@ -33,7 +33,7 @@ import type { FileTree, Layer } from './types';
 /** A delivery while it is built. `at` is the place that names its folder. */
 interface Delivering {
   readonly draft: Draft;
-  readonly part: Part;
+  readonly part: LayerPart;
   readonly at: Place;
 }
 

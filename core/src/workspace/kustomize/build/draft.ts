@@ -5,7 +5,7 @@ import type { MessageArguments, Template } from '../../../base/messages/message'
 import type { MapNode, Place } from '../../../base/text/tree/node';
 import { type Identity, identityOf, titleOf } from './identity';
 import { messages } from './messages';
-import type { BuiltObject, FileTree, Gap, Layer } from './types';
+import type { BuiltObject, FileTree, Layer, UnappliedKey } from './types';
 
 /** An object in a build. Builds share their entries, so a change makes a new one. */
 export interface Entry extends BuiltObject {
@@ -24,7 +24,7 @@ export interface Draft {
   entries: Entry[];
   readonly deleted: Entry[];
   readonly sources: Set<string>;
-  readonly gaps: Set<Gap>;
+  readonly gaps: Set<UnappliedKey>;
   readonly findings: Set<Finding>;
   /** True after a gap or an unreadable file. A patch that does not fit then proves nothing. */
   isOpen: boolean;
@@ -37,7 +37,7 @@ export interface Draft {
 }
 
 /** A map with the keys of a kustomization, and the layer that has it. */
-export interface Part {
+export interface LayerPart {
   readonly layer: Layer;
   readonly edits: MapNode | undefined;
   /** The layers that include what the part includes, the innermost first. */
@@ -47,7 +47,7 @@ export interface Part {
 }
 
 export function newDraft(tree: FileTree): Draft {
-  const [sources, gaps, findings] = [new Set<string>(), new Set<Gap>(), new Set<Finding>()];
+  const [sources, gaps, findings] = [new Set<string>(), new Set<UnappliedKey>(), new Set<Finding>()];
   return {
     tree,
     entries: [],
@@ -79,7 +79,7 @@ export function addGap(draft: Draft, { block, from, to }: Place, name: string): 
 }
 
 /** Returns an entry with a new root, and records who has changed it. */
-export function changed(entry: Entry, root: MapNode, { changers }: Part): Entry {
+export function changed(entry: Entry, root: MapNode, { changers }: LayerPart): Entry {
   if (root === entry.root) return entry;
   return { ...entry, root, changedBy: [...new Set([...entry.changedBy, ...changers])] };
 }

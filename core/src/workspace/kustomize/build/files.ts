@@ -6,7 +6,7 @@ import type { Finding } from '../../../base/findings/finding';
 import type { MapNode, ParsedFile, Place, ScalarNode, YamlNode } from '../../../base/text/tree/node';
 import { asMap, find, firstToken, itemsAt, textAt } from '../../../base/text/tree/walk';
 import { isTemplate } from '../../../base/text/yaml/templates';
-import { addGap, type Draft, type Entry, failToRead, type Part } from './draft';
+import { addGap, type Draft, type Entry, failToRead, type LayerPart } from './draft';
 import { identityOf } from './identity';
 import { isKustomization, isRemote, pathFrom } from './kustomization';
 import { messages } from './messages';
@@ -14,7 +14,7 @@ import { isNothing, withStringsIn } from './nodes';
 import { withoutOldBooleans } from './quoting';
 
 /** Returns the path that an item names. A remote name, or one with a placeholder, is a gap instead. */
-export function localPath(draft: Draft, name: ScalarNode, { layer }: Part): string | undefined {
+export function localPath(draft: Draft, name: ScalarNode, { layer }: LayerPart): string | undefined {
   if (!isRemote(name.text) && !isTemplate(name.text)) return pathFrom(layer.folder, name.text);
   // The user and the query of a URL may hold a token.
   const shown = name.text.replace(/\?(?!(?:ref|version)=[\w./-]*$).*/s, '').replace(/(?<=\/\/).*@/s, '');
@@ -74,14 +74,14 @@ export function objectsIn(draft: Draft, file: ParsedFile, isListed: boolean): Ma
 }
 
 /** Returns the entry for an object that no layer has changed. */
-export function entryOf(source: MapNode, { includers }: Part): Entry {
+export function entryOf(source: MapNode, { includers }: LayerPart): Entry {
   return { root: source, source, layers: includers, changedBy: [], patches: [], former: [] };
 }
 
 const decoded = remembered((source: MapNode) => withStringsIn(withoutOldBooleans(source), 'annotations'));
 
 /** Returns the entry for an object that Kustomize has read, with the types that Kustomize gives its values. */
-export function decodedEntryOf(source: MapNode, part: Part): Entry {
+export function decodedEntryOf(source: MapNode, part: LayerPart): Entry {
   return { ...entryOf(source, part), root: decoded(source) };
 }
 

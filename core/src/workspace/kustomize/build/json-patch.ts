@@ -7,7 +7,7 @@ import { limits } from '../../../base/text/tree/limits';
 import type { MapNode, ScalarNode, YamlNode } from '../../../base/text/tree/node';
 import { resolveScalar } from '../../../base/text/tree/scalar';
 import { asMap, entries, find, resolve, scalarAt } from '../../../base/text/tree/walk';
-import { type Fault, messages } from './messages';
+import { type BuildFault, messages } from './messages';
 import { extentOf, isNothing, isString, pairOf, stringAt, withPair } from './nodes';
 
 /** The value of a key that is missing or empty is undefined. */
@@ -15,7 +15,7 @@ type Value = YamlNode | undefined;
 type Change = 'add' | 'replace' | 'remove';
 
 /** Returns the object after one operation, or why the operation fails. */
-export function applyOperation(root: MapNode, item: YamlNode): MapNode | Fault {
+export function applyOperation(root: MapNode, item: YamlNode): MapNode | BuildFault {
   const operation = asMap(item);
   const [op, path, from] = ['op', 'path', 'from'].map((key) => scalarAt(operation, key));
   const value = find(operation, 'value')?.value;
@@ -63,7 +63,7 @@ function stepsOf({ text }: ScalarNode): string[] {
 }
 
 /** Returns the fault that names the shortest part of a path which the object lacks. */
-function missing(root: MapNode, at: ScalarNode): Fault {
+function missing(root: MapNode, at: ScalarNode): BuildFault {
   const steps = stepsOf(at);
   const index = steps.findIndex((_, last) => isNothing(valueAt(root, steps.slice(0, last + 1))?.value));
   const path = index < 0 ? at.text : at.text.split('/', index + 2).join('/');

@@ -7,7 +7,7 @@ import { nearest } from '../../../base/findings/nearest';
 import type { MapNode, Pair, ScalarNode, YamlNode } from '../../../base/text/tree/node';
 import { readBoolean } from '../../../base/text/tree/scalar';
 import { asScalar, asSequence, entries, find, resolve } from '../../../base/text/tree/walk';
-import { type Fault, messages } from './messages';
+import { type BuildFault, messages } from './messages';
 import { isNothing, isString } from './nodes';
 
 /** Returns the pair of a key in any case, unless its value is empty. */
@@ -63,7 +63,7 @@ const kustomization: Shape = {
 };
 
 /** Returns the keys and values of a kustomization that Kustomize refuses. */
-export function shapeFaults(root: MapNode): Fault[] {
+export function shapeFaults(root: MapNode): BuildFault[] {
   const faults = faultsIn(root, kustomization, '');
   const [kind, apiVersion] = [scalarOf(root, 'kind'), scalarOf(root, 'apiVersion')];
   const expected = `kustomize.config.k8s.io/${kind?.text === 'Component' ? 'v1alpha1' : 'v1beta1'}`;
@@ -74,7 +74,7 @@ export function shapeFaults(root: MapNode): Fault[] {
   return faults;
 }
 
-function faultsIn(node: YamlNode | undefined, shape: Shape, key: string): Fault[] {
+function faultsIn(node: YamlNode | undefined, shape: Shape, key: string): BuildFault[] {
   const value = resolve(node);
   if (value === undefined || shape === 'any' || isNothing(value)) return [];
   if (value.kind === 'scalar' && value.template) return [];

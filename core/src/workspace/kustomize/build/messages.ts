@@ -4,7 +4,7 @@ import { type MessageArguments, type Template, tr } from '../../../base/messages
 import type { Place } from '../../../base/text/tree/node';
 
 /** A place at which Kustomize would fail, with the reason. */
-export interface Fault {
+export interface BuildFault {
   readonly at: Place;
   readonly template: Template;
   readonly args?: MessageArguments;

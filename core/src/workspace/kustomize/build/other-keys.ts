@@ -14,7 +14,7 @@ import {
   textAt,
 } from '../../../base/text/tree/walk';
 import { isTemplate } from '../../../base/text/yaml/templates';
-import { addGap, type Draft, type Entry, identitiesOf, type Part } from './draft';
+import { addGap, type Draft, type Entry, identitiesOf, type LayerPart } from './draft';
 import { entryOf } from './files';
 import { identityOf, isRead } from './identity';
 import { fieldOf, listOf, scalarOf, textOf } from './keys';
@@ -57,7 +57,7 @@ const readEntries = ({ entries }: Draft) =>
   entries.filter(({ root, isGenerated }) => !isGenerated && isRead(root));
 
 /** Handles the keys that Kustomize reads before the components and the patches. */
-export function runGenerators(draft: Draft, part: Part): void {
+export function runGenerators(draft: Draft, part: LayerPart): void {
   for (const key of earlyKeys) addKeyGap(draft, filled(part.edits, key));
   for (const pair of [...listKeys, 'images', 'replacements'].map((key) => fieldOf(part.edits, key)))
     if (asScalar(pair?.value)?.template) addKeyGap(draft, pair);
@@ -66,7 +66,7 @@ export function runGenerators(draft: Draft, part: Part): void {
 }
 
 /** Adds the metadata of generated objects, so that patches find them. Source: Kustomize, `resWrangler.AbsorbAll`. */
-function generate(draft: Draft, part: Part, key: string, kind: string): void {
+function generate(draft: Draft, part: LayerPart, key: string, kind: string): void {
   const common = asMap(fieldOf(part.edits, 'generatorOptions')?.value);
   for (const item of listOf(part.edits, key).flatMap((one) => asMap(one) ?? [])) {
     const pair = (name: string, value: YamlNode) => pairOf(stringAt(item, name), value);
@@ -104,7 +104,7 @@ function generate(draft: Draft, part: Part, key: string, kind: string): void {
 }
 
 /** Handles the keys that Kustomize applies after the patches. */
-export function runLateKeys(draft: Draft, { edits }: Part): void {
+export function runLateKeys(draft: Draft, { edits }: LayerPart): void {
   for (const name of listOf(edits, 'replicas').flatMap((item) => scalarOf(asMap(item), 'name') ?? [])) {
     const isScaled = (entry: Entry) =>
       /^(?:Deployment|StatefulSet|ReplicaSet|ReplicationController)$/.test(identityOf(entry.root).kind) &&

@@ -4,11 +4,20 @@ import type { MapNode, SequenceNode, YamlNode } from '../../../base/text/tree/no
 import { booleanOf } from '../../../base/text/tree/scalar';
 import { asMap, find, firstToken, mapAt, scalarAt, textAt } from '../../../base/text/tree/walk';
 import { isTemplate } from '../../../base/text/yaml/templates';
-import { addGap, changed, type Draft, type Entry, fail, identitiesOf, type Part, remembering } from './draft';
+import {
+  addGap,
+  changed,
+  type Draft,
+  type Entry,
+  fail,
+  identitiesOf,
+  type LayerPart,
+  remembering,
+} from './draft';
 import { identityOf, isRead, titleOf } from './identity';
 import { applyOperation } from './json-patch';
 import { fieldOf, listOf, textOf } from './keys';
-import { type Fault, messages } from './messages';
+import { type BuildFault, messages } from './messages';
 import { reportIdleTarget, reportMissingObject } from './no-target';
 import { mapOf, withMapAt, withPair, withStringsIn } from './nodes';
 import { withoutOldBooleans } from './quoting';
@@ -20,14 +29,14 @@ import { discards, mergeMaps } from './strategic-merge';
 /** An item of a list of patches, while it is applied. */
 interface Patching {
   readonly draft: Draft;
-  readonly part: Part;
+  readonly part: LayerPart;
   readonly key: PatchKey;
   readonly item: YamlNode;
   readonly target: MapNode | undefined;
 }
 
 /** Applies the patches that a part has under one key, in their order. */
-export function applyPatches(draft: Draft, part: Part, key: PatchKey): void {
+export function applyPatches(draft: Draft, part: LayerPart, key: PatchKey): void {
   const items = listOf(part.edits, key);
   let emptyCount = 0;
   for (const item of items) {
@@ -103,7 +112,7 @@ function applyDocument(patching: Patching, root: MapNode | SequenceNode): void {
   draft.entries = draft.entries.flatMap((old) => {
     if (!chosen.has(old)) return old;
     const entry = { ...old, patches: [...old.patches, { layer: part.layer, item, root }] };
-    const faults: Fault[] = [];
+    const faults: BuildFault[] = [];
     const result =
       root.kind === 'map' ? merged(patching, entry, root, faults) : operated(patching, entry, root, faults);
     // The lists of other kinds may merge by key, so only their labels and annotations are known.
@@ -125,7 +134,7 @@ function merged(
   { part, item, key, target }: Patching,
   old: Entry,
   written: MapNode,
-  faults: Fault[],
+  faults: BuildFault[],
 ): Entry | undefined {
   const options = key === 'patches' ? asMap(fieldOf(asMap(item), 'options')?.value) : undefined;
   const allows = (option: string) => booleanOf(textOf(options, option), 'kubernetes') === true;
@@ -157,7 +166,12 @@ function merged(
 }
 
 /** Applies the operations of a JSON patch. One that fails is skipped. */
-function operated({ part, key }: Patching, old: Entry, operations: SequenceNode, faults: Fault[]): Entry {
+function operated(
+  { part, key }: Patching,
+  old: Entry,
+  operations: SequenceNode,
+  faults: BuildFault[],
+): Entry {
   const entry = key === 'patches' ? remembering(old) : old;
   // An object with former identities has annotations, so a patch may add one without creating their map.
   const start =

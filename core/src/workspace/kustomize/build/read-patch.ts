@@ -4,7 +4,7 @@ import { syntaxFinding } from '../../../base/findings/syntax';
 import type { MapNode, ParsedFile, SequenceNode, YamlNode } from '../../../base/text/tree/node';
 import { asMap, asScalar, asSequence, firstToken, resolve, textAt } from '../../../base/text/tree/walk';
 import { hasTemplateControlFlow, isTemplate } from '../../../base/text/yaml/templates';
-import { type Draft, failToRead, type Part } from './draft';
+import { type Draft, failToRead, type LayerPart } from './draft';
 import { asObject, documentsOf, localPath, readFile, syntaxErrorOf } from './files';
 import { isJson, parseInline } from './inline';
 import { fieldOf } from './keys';
@@ -17,7 +17,7 @@ export type PatchKey = 'patches' | 'patchesStrategicMerge' | 'patchesJson6902';
 type Content = readonly (MapNode | SequenceNode)[] | 'template';
 
 /** Returns the documents of a patch, or undefined after an error or a gap. */
-export function readPatch(draft: Draft, item: YamlNode, key: PatchKey, part: Part): Content | undefined {
+export function readPatch(draft: Draft, item: YamlNode, key: PatchKey, part: LayerPart): Content | undefined {
   const name = patchFileOf(item);
   const inline = resolve(key === 'patchesStrategicMerge' ? item : fieldOf(asMap(item), 'patch')?.value);
   const hasText = inline !== undefined && inline !== name && asScalar(inline)?.text.trim() !== '';

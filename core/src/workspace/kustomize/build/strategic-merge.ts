@@ -5,7 +5,7 @@
 
 import type { MapNode, Pair, YamlNode } from '../../../base/text/tree/node';
 import { asMap, entries, find, mapAt, resolve, scalarAt } from '../../../base/text/tree/walk';
-import { type Fault, messages } from './messages';
+import { type BuildFault, messages } from './messages';
 import { isNothing, mapOf, mapPairs, withPair, withValue } from './nodes';
 import { isRewritten, mergedScalar, passedScalar } from './quoting';
 
@@ -14,7 +14,7 @@ export interface Merge {
   /** The result of the last JSON patch of the object, if it has had one. */
   readonly rewritten?: MapNode | undefined;
   /** Receives the parts of the patch at which Kustomize fails. They are not applied. */
-  readonly faults: Fault[];
+  readonly faults: BuildFault[];
 }
 
 /** Returns the patched map, or undefined if the patch deletes it. A pair that the patch mentions has the patch's key. */

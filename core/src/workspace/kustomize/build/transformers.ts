@@ -6,7 +6,7 @@
 import type { MapNode, Pair, ScalarNode } from '../../../base/text/tree/node';
 import { asMap, asScalar, entries, find, mapAt, scalarAt, textAt } from '../../../base/text/tree/walk';
 import { isTemplate } from '../../../base/text/yaml/templates';
-import { addGap, changed, type Draft, dropDuplicates, type Part, remembering } from './draft';
+import { addGap, changed, type Draft, dropDuplicates, type LayerPart, remembering } from './draft';
 import { identityOf, isRead, noNamespace } from './identity';
 import { isNothing, isString, pairOf, stringAt, withMapAt, withPair } from './nodes';
 import { selectorPath, sharing, withSharedLabels } from './shared-labels';
@@ -25,7 +25,7 @@ function withString(map: MapNode, key: string, { key: at, value }: Pair): MapNod
  * Returns whether a value has a placeholder that hides what it does, and records the gap. An ApplicationSet fills in its
  * placeholders before the build. Others stay in the result, where they are found like those of any manifest.
  */
-function isUnknown(draft: Draft, { layer }: Part, { key, value }: Pair, isName = false): boolean {
+function isUnknown(draft: Draft, { layer }: LayerPart, { key, value }: Pair, isName = false): boolean {
   const isGenerated = textAt(layer.delivery?.root, 'kind') === 'ApplicationSet';
   if (!(isName || isGenerated) || !isTemplate(`${key.text} ${asScalar(value)?.text}`)) return false;
   if (draft.entries.some(({ root }) => isRead(root))) addGap(draft, key, key.text);
@@ -39,7 +39,7 @@ export function withNamespace(root: MapNode, pair: Pair): MapNode {
   return withMapAt(root, ['metadata'], (metadata) => withString(metadata, 'namespace', pair));
 }
 
-export function setNamespace(draft: Draft, part: Part, pair: Pair): void {
+export function setNamespace(draft: Draft, part: LayerPart, pair: Pair): void {
   if (isUnknown(draft, part, pair)) return;
   draft.entries = draft.entries.map((entry) => {
     const { group, kind } = identityOf(entry.root);
@@ -53,7 +53,12 @@ export function setNamespace(draft: Draft, part: Part, pair: Pair): void {
 }
 
 /** Adds the value of `namePrefix` or `nameSuffix` to the names. */
-export function addToNames(draft: Draft, part: Part, pair: Pair, side: 'namePrefix' | 'nameSuffix'): void {
+export function addToNames(
+  draft: Draft,
+  part: LayerPart,
+  pair: Pair,
+  side: 'namePrefix' | 'nameSuffix',
+): void {
   const affix: ScalarNode | undefined = asScalar(pair.value);
   if (affix === undefined || isUnknown(draft, part, pair, true)) return;
   draft.entries = draft.entries.map((entry) => {
@@ -71,7 +76,7 @@ export function addToNames(draft: Draft, part: Part, pair: Pair, side: 'namePref
 /** Adds the labels or annotations in a pair's map. With `selectors`, a PodDisruptionBudget also selects by them. */
 export function addMetadata(
   draft: Draft,
-  part: Part,
+  part: LayerPart,
   owner: Pair | undefined,
   field: 'labels' | 'annotations' | 'selectors',
 ): void {

@@ -52,7 +52,7 @@ export interface BuiltObject {
 }
 
 /** Something that may change a cluster, and that is not applied. */
-export interface Gap {
+export interface UnappliedKey {
   readonly at: Place;
   /** The key or the resource as the user wrote it, such as `replacements` or a URL without its credentials. */
   readonly name: string;
@@ -65,7 +65,7 @@ export interface Build {
   readonly deleted: readonly BuiltObject[];
   /** The paths of all files that were read, with that of the layer. */
   readonly sources: readonly string[];
-  readonly gaps: readonly Gap[];
+  readonly gaps: readonly UnappliedKey[];
   /** The findings of all included layers too. An error means that Kustomize would fail. */
   readonly findings: readonly Finding[];
 }

@@ -7,7 +7,7 @@ import { isNothing } from '../build/nodes';
 import { itemStep, type Step } from './key-paths';
 
 /** A value that should be different. `value` is undefined if its key should go. */
-export interface Difference {
+export interface ValueChange {
   readonly path: readonly Step[];
   readonly value: YamlNode | undefined;
 }
@@ -17,7 +17,7 @@ export function differencesOf(
   before: YamlNode | undefined,
   after: YamlNode | undefined,
   path: readonly Step[] = [],
-): Difference[] {
+): ValueChange[] {
   if (before === after) return [];
   const [one, other] = [unlessNull(before), unlessNull(after)];
   if (one?.kind === 'map' && other?.kind === 'map') {

@@ -13,7 +13,7 @@ import { contains, itemStep, type Step } from './key-paths';
 import { stringNode, withValue } from './new-nodes';
 import { type Rewritten, rewrite } from './rewrite';
 
-export interface Draft {
+export interface EditDraft {
   readonly layer: Layer;
   readonly tree: FileTree;
   /** The changes that lead from the user's files to `tree`, one after the other. */
@@ -22,10 +22,10 @@ export interface Draft {
 
 /** Returns a draft in which `change` has replaced a map or a list. That may stand in a file, or in an inline patch. */
 export function withChangedNode(
-  draft: Draft,
+  draft: EditDraft,
   node: YamlNode,
   change: (node: YamlNode) => YamlNode,
-): Draft | undefined {
+): EditDraft | undefined {
   const file = parsedAt(draft.tree, node.block.path);
   const index = file?.documents.findIndex(({ root }) => root !== undefined && contains(root, node)) ?? -1;
   const root = file?.documents[index]?.root;
@@ -37,7 +37,7 @@ export function withChangedNode(
 }
 
 /** Returns a draft with a new file, which has the line ends of the layer's file. */
-export function withNewFile(draft: Draft, path: string, text: string): Draft | undefined {
+export function withNewFile(draft: EditDraft, path: string, text: string): EditDraft | undefined {
   const newText = text.replace(/\r?\n/g, lineBreakOf(draft.layer.root?.block.text ?? ''));
   const checked = checkEdits([{ at: { block: { path, text: '', start: 0 }, from: 0, to: 0 }, newText }], []);
   return checked.ok
@@ -79,7 +79,10 @@ function changedInline(
   return rewritten && stringNode(rewritten.file.text);
 }
 
-function withFile({ layer, tree, changes }: Draft, { file, changes: added }: Rewritten): Draft | undefined {
+function withFile(
+  { layer, tree, changes }: EditDraft,
+  { file, changes: added }: Rewritten,
+): EditDraft | undefined {
   const newLayer = file.path === layer.path ? layerIn(file, layer, tree) : layer;
   const paths = tree.paths.includes(file.path) ? tree.paths : [...tree.paths, file.path];
   const fileAt = (path: string) => (path === file.path ? file : tree.fileAt(path));

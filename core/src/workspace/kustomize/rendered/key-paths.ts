@@ -42,14 +42,14 @@ export function follow(root: YamlNode | undefined, path: readonly Step[]): Reach
 }
 
 /** An operation of a JSON patch that concerns a path. */
-export interface Operation {
+export interface JsonOperation {
   readonly node: MapNode;
   /** The steps that lead on within its `value`. It is undefined if the operation concerns only a part below the path. */
   readonly rest: readonly Step[] | undefined;
 }
 
 /** Returns the operations whose pointer (RFC 6901) leads to a path, towards it or through it, the latest first. */
-export function operationsAt(patch: SequenceNode, path: readonly Step[]): Operation[] {
+export function operationsAt(patch: SequenceNode, path: readonly Step[]): JsonOperation[] {
   return patch.items.toReversed().flatMap((item) => {
     const node = asMap(item);
     const pointer = textAt(node, 'path')?.split('/').slice(1);

@@ -4,12 +4,12 @@ import type { MapNode } from '../../../base/text/tree/node';
 import { mapAt, textAt } from '../../../base/text/tree/walk';
 import type { BuiltObject, Layer } from '../build/types';
 
-export interface ObjectName {
+export interface PatchName {
   readonly name: string | undefined;
   readonly namespace: string | undefined;
 }
 
-export function objectNameOf(root: MapNode): ObjectName {
+export function objectNameOf(root: MapNode): PatchName {
   const metadata = mapAt(root, 'metadata');
   return { name: textAt(metadata, 'name'), namespace: textAt(metadata, 'namespace') };
 }
@@ -25,7 +25,7 @@ export function withoutAffixes(name: string, layer: Layer): string {
  * Returns the names by which a new patch may select an object, the best first. Kustomize accepts each name that the
  * object has had so far (`resWrangler.GetById`).
  */
-export function namesForPatch({ root, source, layers }: BuiltObject, layer: Layer): ObjectName[] {
+export function namesForPatch({ root, source, layers }: BuiltObject, layer: Layer): PatchName[] {
   const [rendered, written] = [objectNameOf(root), objectNameOf(source)];
   const innerNamespaces = layers.flatMap((one) =>
     one.path === layer.path ? [] : (settingOf(one, 'namespace') ?? []),

@@ -6,20 +6,20 @@ import { absolute } from '../../../base/text/tree/place';
 import { asMap, mapAt, scalarAt, textAt } from '../../../base/text/tree/walk';
 import { isSameName } from '../../paths';
 import { pathFrom } from '../build/kustomization';
-import { type Draft, withChangedNode, withNewFile } from './draft';
+import { type EditDraft, withChangedNode, withNewFile } from './draft';
 import { follow } from './key-paths';
-import { type ObjectName, objectNameOf, withoutAffixes } from './names';
+import { objectNameOf, type PatchName, withoutAffixes } from './names';
 import { mapNode, stringNode, withItem, withValue } from './new-nodes';
 import { printNode, printObjects } from './print';
 
 /** Returns a strategic merge patch that names an object, and changes nothing yet. */
-export function emptyPatch(object: MapNode, name: ObjectName): MapNode {
+export function emptyPatch(object: MapNode, name: PatchName): MapNode {
   const [apiVersion, kind] = [scalarAt(object, 'apiVersion'), scalarAt(object, 'kind')];
   return mapNode({ apiVersion, kind, metadata: mapNode({ ...name }) });
 }
 
 /** Lists a merge patch last. A kustomization gets a file whose name ends in `ending`, and Flux or Argo CD an inline patch. */
-export function withMergePatch(draft: Draft, patch: YamlNode, ending: string): Draft | undefined {
+export function withMergePatch(draft: EditDraft, patch: YamlNode, ending: string): EditDraft | undefined {
   const root = asMap(patch);
   if (root === undefined) return undefined;
   if (draft.layer.delivery !== undefined) return withInlinePatch(draft, 'patches', root, root);
@@ -28,11 +28,11 @@ export function withMergePatch(draft: Draft, patch: YamlNode, ending: string): D
 
 /** Lists an inline patch last under a key, with a target that selects the object which `named` names. */
 export function withInlinePatch(
-  draft: Draft,
+  draft: EditDraft,
   key: string,
   named: MapNode,
   patch: YamlNode,
-): Draft | undefined {
+): EditDraft | undefined {
   const [version, group] = (textAt(named, 'apiVersion') ?? '').split('/').reverse();
   const api = key === 'patchesJson6902' ? { group, version } : {};
   const target = mapNode({ ...api, kind: textAt(named, 'kind'), ...objectNameOf(named) });
@@ -40,7 +40,7 @@ export function withInlinePatch(
 }
 
 /** Gives a kustomization a file with an object of the text `text`. The object keeps its comments. */
-export function withResource(draft: Draft, text: string, object: MapNode): Draft | undefined {
+export function withResource(draft: EditDraft, text: string, object: MapNode): EditDraft | undefined {
   const name = scalarAt(mapAt(object, 'metadata'), 'name');
   if (draft.layer.delivery !== undefined || name === undefined) return undefined;
   const ownName = withoutAffixes(name.text, draft.layer);
@@ -53,17 +53,17 @@ export function withResource(draft: Draft, text: string, object: MapNode): Draft
 }
 
 function withListedFile(
-  draft: Draft,
+  draft: EditDraft,
   name: string,
   text: string,
   key: 'patches' | 'resources',
-): Draft | undefined {
+): EditDraft | undefined {
   const withFile = withNewFile(draft, pathFrom(draft.layer.folder, name), text);
   return withFile && withEntry(withFile, key, key === 'patches' ? mapNode({ path: name }) : stringNode(name));
 }
 
 /** Returns a name such as `tikv-group-patch.yaml`. If that is taken, it gets the object's name, and then a number. */
-function freeFileName(draft: Draft, object: MapNode, ending: string): string {
+function freeFileName(draft: EditDraft, object: MapNode, ending: string): string {
   const words = (text = '') => text.toLowerCase().match(/[a-z0-9]+/g) ?? [];
   const kind = words(textAt(object, 'kind')?.replace(/(?<!^Ti)(?=[A-Z][a-z])/g, '-'));
   for (let count = 0; ; count++) {
@@ -75,7 +75,7 @@ function freeFileName(draft: Draft, object: MapNode, ending: string): string {
 }
 
 /** Appends an item to one of the layer's lists, and creates the list if it is missing. */
-function withEntry(draft: Draft, key: string, item: YamlNode): Draft | undefined {
+function withEntry(draft: EditDraft, key: string, item: YamlNode): EditDraft | undefined {
   const { root, delivery } = draft.layer;
   const settings = delivery === undefined ? root : delivery.edits[0];
   // A source of Argo CD has its settings under `kustomize`, which may be missing.

@@ -5,12 +5,12 @@ import { asScalar, itemsAt } from '../../../base/text/tree/walk';
 import { folderOf, resolvePath } from '../../paths';
 import { kustomizationIn } from '../build/kustomization';
 import type { AppliedPatch, BuiltObject, Layer } from '../build/types';
-import type { Draft } from './draft';
+import type { EditDraft } from './draft';
 import { contains } from './key-paths';
 
 /** Returns the patches of an object that the layer owns, the latest first. `objects` are all that the layer renders. */
 export function ownedPatches(
-  draft: Draft,
+  draft: EditDraft,
   object: BuiltObject,
   objects: readonly BuiltObject[],
 ): AppliedPatch[] {
@@ -32,7 +32,7 @@ export function appliesAlone({ root }: AppliedPatch, objects: readonly BuiltObje
 }
 
 /** Returns whether a kustomization lists an object's file directly, and owns it. */
-export function ownsResource(draft: Draft, { source }: BuiltObject): boolean {
+export function ownsResource(draft: EditDraft, { source }: BuiltObject): boolean {
   const { layer } = draft;
   const { path } = source.block;
   const isListed = ['resources', 'bases']
@@ -42,7 +42,7 @@ export function ownsResource(draft: Draft, { source }: BuiltObject): boolean {
 }
 
 /** A file below the layer's folder is not its own if a nearer folder has a kustomization. */
-function ownsFile({ layer, tree }: Draft, path: string): boolean {
+function ownsFile({ layer, tree }: EditDraft, path: string): boolean {
   if (path === layer.path) return true;
   if (layer.delivery !== undefined) return false;
   for (let folder = folderOf(path); folder !== layer.folder; folder = folderOf(folder))
@@ -51,7 +51,7 @@ function ownsFile({ layer, tree }: Draft, path: string): boolean {
   return true;
 }
 
-const isLayer = ({ path, root }: Layer, { layer }: Draft) =>
+const isLayer = ({ path, root }: Layer, { layer }: EditDraft) =>
   path === layer.path && root !== undefined && layer.root !== undefined && contains(layer.root, root);
 
 const isSamePlace = (a: Place, b: Place) => a.block.path === b.block.path && contains(a, b) && contains(b, a);

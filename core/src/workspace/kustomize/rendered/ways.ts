@@ -3,8 +3,8 @@
 import type { SequenceNode, YamlNode } from '../../../base/text/tree/node';
 import { asMap, asSequence, entries, find } from '../../../base/text/tree/walk';
 import type { AppliedPatch, BuiltObject } from '../build/types';
-import { type Difference, unlessNull } from './differences';
-import { type Draft, withChangedNode } from './draft';
+import { unlessNull, type ValueChange } from './differences';
+import { type EditDraft, withChangedNode } from './draft';
 import { follow, itemStep, operationsAt, type Step, stepText } from './key-paths';
 import { namesForPatch, withoutAffixes } from './names';
 import { emptyPatch, withInlinePatch, withMergePatch } from './new-entries';
@@ -12,14 +12,14 @@ import { listNode, mapNode, nullNode, stringNode, withItem, withValue } from './
 import { appliesAlone, ownedPatches, ownsResource } from './owned';
 
 /** Yields the drafts to try. A way that cannot be written yields undefined. */
-export type Ways = Generator<Draft | undefined>;
+export type Ways = Generator<EditDraft | undefined>;
 
 /** Yields the ways to settle one difference of an object. `objects` are all that the layer renders. */
 export function* waysToChange(
-  draft: Draft,
+  draft: EditDraft,
   object: BuiltObject,
   objects: readonly BuiltObject[],
-  difference: Difference,
+  difference: ValueChange,
 ): Ways {
   const { path } = difference;
   const dotted = path.map(stepText).join('.');
@@ -66,7 +66,7 @@ export function* waysToChange(
 }
 
 /** Yields the ways to drop an object. */
-export function* waysToDelete(draft: Draft, object: BuiltObject): Ways {
+export function* waysToDelete(draft: EditDraft, object: BuiltObject): Ways {
   for (const name of namesForPatch(object, draft.layer)) {
     const patch = withValue(emptyPatch(object.root, name), ['$patch'], stringNode('delete'));
     yield withMergePatch(draft, patch, 'delete');
@@ -77,7 +77,7 @@ export function* waysToDelete(draft: Draft, object: BuiltObject): Ways {
  * Returns whether a map loses its last key, and has a comment after its own key. Kustomize 5.8 fails with "could not find
  * expected ':'" if a merge patch does that.
  */
-function emptiesCommentedMap({ root, source, patches }: BuiltObject, { path, value }: Difference): boolean {
+function emptiesCommentedMap({ root, source, patches }: BuiltObject, { path, value }: ValueChange): boolean {
   const parent = path.slice(0, -1);
   if (value !== undefined || entries(asMap(follow(root, parent)?.value)).length > 1) return false;
   return [source, ...patches.map((patch) => patch.root)].some((written) => {

@@ -12,8 +12,8 @@ import { asMap, find } from '../../../base/text/tree/walk';
 import { build } from '../build/build';
 import { identityOf, titleOf } from '../build/identity';
 import type { Build, BuiltObject, FileTree, Layer } from '../build/types';
-import { type Difference, differencesOf } from './differences';
-import type { Draft } from './draft';
+import { differencesOf, type ValueChange } from './differences';
+import type { EditDraft } from './draft';
 import { stepText } from './key-paths';
 import { withResource } from './new-entries';
 import { withValue } from './new-nodes';
@@ -37,14 +37,14 @@ interface EditedPrint {
 
 /** A draft with its build, and with what is still to do. */
 interface State {
-  readonly draft: Draft;
+  readonly draft: EditDraft;
   readonly built: Build;
   readonly tasks: readonly Task[];
 }
 
 /** A task without `object` adds `wanted`, and one without `wanted` deletes `object`. */
 type Task =
-  | { readonly object: BuiltObject; readonly wanted: MapNode; readonly difference: Difference }
+  | { readonly object: BuiltObject; readonly wanted: MapNode; readonly difference: ValueChange }
   | { readonly object?: undefined; readonly wanted: MapNode; readonly difference?: undefined }
   | { readonly object: BuiltObject; readonly wanted?: undefined; readonly difference?: undefined };
 
@@ -92,7 +92,7 @@ const kindIn = (root: MapNode) => identityOf(root).kind;
 const identityKeyOf = (root: MapNode) => identityOf(root).key;
 
 /** Builds a draft, and compares all objects. Two that have no counterpart and are of one kind count as one that is renamed. */
-function stateOf(draft: Draft, wanted: readonly MapNode[]): State {
+function stateOf(draft: EditDraft, wanted: readonly MapNode[]): State {
   const built = build(draft.layer, draft.tree);
   const unmatched = new Set(built.objects);
   const take = (root: MapNode, keyOf: (root: MapNode) => string | undefined) => {
@@ -130,7 +130,7 @@ function isWorse(after: Build, before: Build): boolean {
 }
 
 /** Returns the object that the draft renders from its newest file. */
-function addedObject({ layer, tree }: Draft, before: Build): BuiltObject | undefined {
+function addedObject({ layer, tree }: EditDraft, before: Build): BuiltObject | undefined {
   const built = build(layer, tree);
   const added = built.objects.find(({ source }) => !before.sources.includes(source.block.path));
   return isWorse(built, before) ? undefined : added;

@@ -1,0 +1,58 @@
+import { strict as assert } from 'node:assert';
+import { cpSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Desk } from '../command';
+
+describe('an overlay on the command line', () => {
+  let desk: Desk;
+  beforeEach(() => {
+    desk = new Desk();
+    cpSync('samples/overlays', desk.folder, { recursive: true });
+  });
+  afterEach(() => desk.clear());
+
+  const textOf = (path: string) => readFileSync(join(desk.folder, path), 'utf8');
+  const jsonOf = (...args: string[]) => JSON.parse(desk.run([...args, '--format', 'json']).out);
+
+  for (const path of ['', '/kustomization.yaml', '/sizes.yaml', '/tidb-cluster.plan.yaml'])
+    it(`is the same cluster if overlays/prod${path} is named`, () => {
+      const { cluster, stores } = jsonOf('survive', `overlays/prod${path}`);
+      assert.deepEqual([cluster, stores], ['prod-orders', 6]);
+    });
+
+  for (const command of [
+    'check',
+    'survive',
+    'size',
+    'maintenance',
+    'network',
+    'alerts',
+    'collect',
+    'overview',
+  ])
+    it(`names only real files in ${command}`, () => {
+      for (const flags of [[], ['--format', 'json']]) {
+        const { out, err } = desk.run([command, 'overlays/staging', ...flags]);
+        assert.doesNotMatch(out + err, /\.yaml#[^L]/);
+      }
+    });
+
+  it('is read from git with the base of that revision', () => {
+    desk.git('init').git('add', '.').git('commit', '-m', 'Add the cluster');
+    desk.write({
+      'base/tidb-cluster.yaml': textOf('base/tidb-cluster.yaml').replace(/(tidb\n +replicas:) 3/, '$1 4'),
+    });
+    for (const path of ['overlays/prod', 'overlays/prod/sizes.yaml'])
+      assert.match(
+        desk.run(['change', `HEAD:${path}`, path]).out,
+        /kubectl patch -n orders-prod tidbcluster prod-orders .*"tidb":\{"replicas":4\}/,
+      );
+  });
+
+  it('is found from inside its base', () => {
+    const inBase: Desk = Object.create(desk, { folder: { value: join(desk.folder, 'base') } });
+    const { out, err } = inBase.run(['survive', '.']);
+    assert.match(err, /Its overlays are \.\.\/overlays\/prod, \.\.\/overlays\/staging\./);
+    assert.match(out, /^\? /);
+  });
+});
