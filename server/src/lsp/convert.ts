@@ -4,7 +4,7 @@ import type { CodeActionContext, Position, Range } from 'vscode-languageserver';
 import { absolute, type LineIndex, type Place } from '#core/base';
 import type { Analysis } from '#core/check';
 import { layerKeyIn, placeIn } from '#core/editor';
-import type { Cluster } from '#core/input';
+import type { Cluster, FileSection } from '#core/input';
 import { writtenPlaces } from '#core/workspace';
 
 /** Converts a place of the core to an LSP range. Both count UTF-16 code units. No other code does this conversion. */
@@ -19,10 +19,21 @@ export function rangeIn(path: string, place: Place, analysis: Analysis): Range |
   return written && lines && toRange(written, lines);
 }
 
+/** Returns where a file has a section. The key of a group is its name, which a kustomization may only have prefixed. */
+export function sectionIn(
+  path: string,
+  section: Pick<FileSection, 'key' | 'place'>,
+  analysis: Analysis,
+): { key: Range; place: Range } | undefined {
+  const [key, place] = [section.key, section.place].map((at) => rangeIn(path, at, analysis));
+  return place && { key: key && touches(key, place) ? key : place, place };
+}
+
 /** Returns the ranges of the keys above which a file has the sizing lenses of a cluster. */
 export function sectionKeysIn(path: string, cluster: Cluster, analysis: Analysis): Range[] {
-  const keys = [...cluster.sections.map(({ key }) => key), layerKeyIn(path, cluster, analysis)];
-  return keys.flatMap((key) => (key && rangeIn(path, key, analysis)) ?? []);
+  const layerKey = layerKeyIn(path, cluster, analysis);
+  const sections = [...cluster.sections, ...(layerKey ? [{ key: layerKey, place: layerKey }] : [])];
+  return sections.flatMap((section) => sectionIn(path, section, analysis)?.key ?? []);
 }
 
 /** Returns the file and the range of the text that gives a place its value. */

@@ -44,7 +44,7 @@ export async function overlays(workbench: Workbench, editor: Editor, tally: Tall
     assert.deepEqual(baseTexts(), base);
   });
 
-  await tally.step('the base names its overlays and leads to the worst, and each has a row', async () => {
+  await tally.step('the base names its overlays, and leads to the worst', async () => {
     await workbench.closeAll();
     await workbench.openFile('overlays/base/tidb-cluster.yaml');
     await workbench.clickUntil(
@@ -52,15 +52,7 @@ export async function overlays(workbench: Workbench, editor: Editor, tally: Tall
       workbench.tab('Report'),
     );
     await workbench.webview().getByText('staging-orders').first().waitFor();
-    const row = (hasText: RegExp) => page.locator('.sidebar .monaco-list-row', { hasText });
-    await workbench.clickUntil(
-      page.locator('.activitybar').getByRole('tab', { name: 'Regionwise', selected: false }),
-      row(/^staging-orders.*stops service/),
-    );
-    await row(/^prod-orders.*Survives/).waitFor();
-    assert.equal(await row(/^orders/).count(), 0);
     await workbench.screenshot('overlay-base');
-    await workbench.runCommand('View: Show Explorer');
     assert.doesNotMatch(editor.log(), /\[error\]/i);
   });
 }

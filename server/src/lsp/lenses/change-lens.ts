@@ -8,7 +8,7 @@ import { asMap, formatIn, groupBy, punctuation } from '#core/base';
 import { findPath } from '#core/input';
 import { width } from '#core/model';
 import { commands, type Deployed } from '../../protocol/requests';
-import { rangeIn } from '../convert';
+import { sectionIn } from '../convert';
 import { deployedName, readDeployedFiles } from '../documents/deployed';
 import type { DocumentAnalysis, OpenDocument } from '../documents/document';
 import { messages } from '../messages';
@@ -98,8 +98,8 @@ function linesOf(
     ? findPath(asMap(document.file?.parsed.documents[0]?.root), 'server_configs')?.pair
     : undefined;
   for (const section of serverConfigs ? [{ key: serverConfigs.key, place: serverConfigs }] : sections) {
-    const key = rangeIn(document.path, section.key, analysis);
-    if (key) return linesBetween(key, rangeIn(document.path, section.place, analysis) ?? key);
+    const own = sectionIn(document.path, section, analysis);
+    if (own) return linesBetween(own.key, own.place);
   }
   return sections.length === 0 || clusters.some(({ overlay }) => overlay?.path === document.path)
     ? { first: 0, last: document.positionAt(Number.MAX_SAFE_INTEGER).line }

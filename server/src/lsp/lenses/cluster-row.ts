@@ -1,9 +1,9 @@
 /** This module builds the row of lenses above the first line of a cluster: its verdict and its commands. */
 
-import { translate } from '#core/base';
+import { sanitizeLine, translate } from '#core/base';
 import { layerKeyIn, placeIn } from '#core/editor';
 import type { Cluster } from '#core/input';
-import { describeCluster } from '#core/model';
+import { describeCluster, shortened } from '#core/model';
 import { openIn } from '#core/workspace';
 import { commands } from '../../protocol/requests';
 import { rangeIn } from '../convert';
@@ -12,7 +12,7 @@ import { messages } from '../messages';
 import { missingPlanKeys } from '../requests/plan-questions';
 import { languageOf, type Session } from '../session';
 import { hasVerdict, overlaysOfDocument } from '../work/document-clusters';
-import type { LensText } from './lens-line';
+import { type LensText, maxNameColumns } from './lens-line';
 import type { LensRow } from './lens-rows';
 import type { VerdictSlot } from './verdict-lens';
 
@@ -55,16 +55,27 @@ export function clusterRows(session: Session, document: OpenDocument, reading: D
         ? ofOverlays
         : verdictSlots.map((slot) => ({ data: { uri, cluster: index, half: slot }, columns }));
     const lacksFacts = index === 0 && missingPlanKeys(session, document, reading).length > 0;
+    // Nothing else in a kustomization tells its clusters apart.
+    const isNamed = cluster.overlay?.path === path && reading.clusters.length > 1;
+    const name = isNamed
+      ? [
+          commandLens(
+            [shortened(sanitizeLine(cluster.name), maxNameColumns)],
+            commands.showReport,
+            'overview',
+          ),
+        ]
+      : [];
     const others = [
       commandLens([translate(messages.simulate, language)], commands.simulateFailure),
       ...(lacksFacts ? [commandLens(sizeTitles, commands.sizeCluster)] : []),
       // Each verdict opens the report too, so the line gets no fifth lens.
-      ...(lacksFacts && verdicts.length > 1
+      ...(isNamed || (lacksFacts && verdicts.length > 1)
         ? []
         : [commandLens([translate(messages.openReport, language)], commands.showReport, 'overview')]),
     ];
     const lines = { first: line, last: cluster.overlay ? document.lastLine : line };
-    const row = { lines, lenses: [...verdicts, ...others] };
+    const row = { lines, lenses: [...name, ...verdicts, ...others] };
     return cluster.isBase || ofOverlays.length === 0
       ? [row]
       : [row, { lines: { first: line, last: document.lastLine }, lenses: ofOverlays }];

@@ -10,6 +10,8 @@ import type { LensNote } from '../../protocol/lens-note';
 /** The width of a line of lenses in columns, including the separators that editors add. */
 export const maxLensLineColumns = 70;
 
+/** The width of a cluster's name, where a kustomization has the lenses of several. */
+export const maxNameColumns = 10;
 const separatorColumns = ' | '.length;
 
 /**

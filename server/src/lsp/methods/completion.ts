@@ -66,7 +66,7 @@ function completionsAt(
     document.kind === 'none' ? starterTopologyCompletions(document.path, text, offset, language) : [];
   if (document.kind === 'none' && !looksLikeNewTopology(document.path, text)) return exampleTopologies;
   const comments = commentCompletions(analysis, document.path, offset, language);
-  if (comments.length > 0) return comments;
+  if (comments.length > 0 || document.kind === 'kustomization') return comments;
   const context = contextAt(analysis, document.path, text, offset, language);
   return context === undefined ? exampleTopologies : [...exampleTopologies, ...topologyCompletions(context)];
 }

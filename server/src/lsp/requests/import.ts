@@ -2,7 +2,7 @@ import type { CancellationToken } from 'vscode-languageserver';
 import { tr, translate } from '#core/base';
 import { pastedIn } from '#core/commands';
 import { type EarlierImport, importedPaths } from '#core/generate';
-import type { Cluster } from '#core/input';
+import { type Cluster, savedPath, writtenPath } from '#core/input';
 import { isPlanName, planPath } from '#core/workspace';
 import type { ImportParams, ImportResponse } from '../../protocol/import';
 import type { OpenDocument } from '../documents/document';
@@ -57,9 +57,11 @@ export function canReadHistory({ client }: Session, { uri, path }: OpenDocument,
   const isWhole = !cluster.fragment && cluster.base === undefined;
   return (
     client.readsHistories &&
+    // A patch may be named like the manifest of its base.
+    (cluster.overlay === undefined || writtenPath(cluster.path) === savedPath(cluster.path)) &&
     isSavedYaml(uri, path) &&
     isWhole &&
-    [cluster.path, planPath(cluster.path)].includes(path)
+    [savedPath(cluster.path), planPath(cluster.path)].includes(path)
   );
 }
 

@@ -3,7 +3,9 @@
 import { render } from '#core/base';
 import type { Analysis } from '#core/check';
 import { importWarnings, updateImport, wholeFiles } from '#core/commands';
+import { judgedClusters } from '#core/editor';
 import { type EarlierImport, importFiles } from '#core/generate';
+import { savedPath } from '#core/input';
 import { type InputFile, planPath, proposalOf, relativePath } from '#core/workspace';
 import type { ImportResponse } from '../../protocol/import';
 import { historyReview } from '../../report/capacity/review';
@@ -24,7 +26,9 @@ export function* importInto(
   { path, ...params }: ImportJobParams & { readonly path: string },
 ): Generator<unknown, ImportResponse> {
   const { earlier } = params;
-  const cluster = analysis.clusters.find((one) => [one.path, planPath(one.path)].includes(path));
+  const cluster = judgedClusters(analysis).find((one) =>
+    [savedPath(one.path), planPath(one.path)].includes(path),
+  );
   yield;
   if (!earlier || !cluster) return importAnswer(params);
   // The order must be that of the lenses, so the cluster's policies, rules and lists of Nodes count too.

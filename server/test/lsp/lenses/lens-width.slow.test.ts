@@ -75,7 +75,8 @@ describe('language server: a line of lenses has at most 70 columns', () => {
       );
       for (const uri of uris) lines.push(...(await checkedLines(uri)));
       for (const uri of uris) client.close(uri);
-      const lacksLimit = (line: string) => /\| (?:Disks|磁盘)[^|]*%/.test(line) && !/limit|上限/.test(line);
+      const lacksLimit = (line: string) =>
+        /\| (?:Disks|磁盘)[^|]*%/.test(line) && !/limit|上限|低于/.test(line);
       if (keepsLimits)
         assert.deepEqual(
           lines.filter((line) => line.includes('TiKV') && lacksLimit(line)),

@@ -81,6 +81,30 @@ describe('language server: the files of an overlay', () => {
         assert.deepEqual(await mistakesIn(tree, path), mistakes);
       }));
 
+  it('names the clusters of a kustomization that has two', () =>
+    Tree.use(
+      {
+        ...healthy,
+        'base/kustomization.yaml': 'resources: [tidb-cluster.yaml, stock.yaml]\n',
+        'base/stock.yaml': healthy[base]?.replace('name: orders', 'name: stock') ?? '',
+        [prod]: healthy[prod]?.replace('namePrefix: prod-', '') ?? '',
+      },
+      async (tree) => {
+        const starts = (await tree.rows(prod)).map((row) => /← ([^|:]*)/.exec(row)?.[1]?.trim());
+        assert.deepEqual(starts, ['orders', 'stock', 'orders TiKV', 'stock TiKV']);
+      },
+    ));
+
+  it('offers no keys of a topology in a kustomization', () =>
+    Tree.use(healthy, async (tree) => {
+      const { items } = await tree.ask<{ items: unknown[] }>(
+        'textDocument/completion',
+        prod,
+        at(tree, prod, 'resources'),
+      );
+      assert.deepEqual(items, []);
+    }));
+
   it('is silent in the kustomization of another application', () =>
     Tree.use({ ...sample, 'web/kustomization.yaml': 'resources: [gone.yaml]\n' }, async (tree) => {
       assert.deepEqual(await tree.rows('web/kustomization.yaml'), []);

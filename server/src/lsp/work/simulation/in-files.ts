@@ -15,7 +15,7 @@ import {
 import { withScenarioInstances } from '#core/workspace';
 import type { OutcomeLine } from '../../../protocol/requests';
 import type { SectionLenses, StoryStep } from '../../../protocol/run-story';
-import { rangeIn } from '../../convert';
+import { sectionIn } from '../../convert';
 import { linesBetween } from '../../lenses/lens-rows';
 import { verdictHint } from '../../verdict-hint';
 
@@ -116,9 +116,9 @@ export function spansIn(
   to = from,
 ): InFile<{ line: number; lastLine: number }>[] {
   return (overlay?.ownFiles ?? [from.block.path]).flatMap((path) => {
-    const start = rangeIn(path, from, analysis);
-    if (start === undefined) return [];
-    const { first, last } = linesBetween(start, rangeIn(path, to, analysis) ?? start);
+    const own = sectionIn(path, { key: from, place: to }, analysis);
+    if (own === undefined) return [];
+    const { first, last } = linesBetween(own.key, own.place);
     return { path, line: first, lastLine: Math.max(first, last) };
   });
 }
