@@ -279,7 +279,7 @@ function filesBeside({ workspace, cluster }: OpenedCluster): ParsedFile[] {
 
 /** Returns why no change can be planned between two versions of a cluster, or undefined if one can. */
 function comparisonProblem(before: Cluster, after: Cluster): Message | undefined {
-  const paths = { from: before.path, to: after.path };
+  const paths = { from: writtenPath(before.path), to: writtenPath(after.path) };
   const pod = renamedPod(before, after) ?? renamedPod(after, before);
   if (pod !== undefined) return message(messages.ambiguousPod, { ...paths, pod });
   const versions = [before.version.value, after.version.value];

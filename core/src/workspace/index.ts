@@ -28,7 +28,7 @@ export {
   mayConcernCluster,
 } from './neighbours';
 export { isAnswerable, openIn, runningOf } from './open';
-export { isSameName, nameOf, relativePath, resolvePath, sameFolder, withSlashes } from './paths';
+export { isInState, isSameName, nameOf, relativePath, resolvePath, sameFolder, withSlashes } from './paths';
 export { borrowedPlanPath, planPath } from './plans';
 export type { OpenedCluster } from './proposal/proposal';
 export { differenceIn, type Proposal, proposalOf, withOwnPlan } from './proposal/proposal';
@@ -48,7 +48,7 @@ export {
   toReadWith,
   withNeighbours,
 } from './tree/neighbourhood';
-export { isInState, isOutput, roleInState } from './tree/saved-state';
+export { isOutput, roleInState } from './tree/saved-state';
 export { alternativesSuffix, isSearchedFolder, namesAmong } from './tree/subfolders';
 export { templateRefusal } from './unfilled';
 export { unreadParts } from './unread';

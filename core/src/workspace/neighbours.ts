@@ -23,10 +23,10 @@ import { isFoundList } from '../input/import/kubectl/found';
 import type { ReadFile } from './files';
 import { baseDirective } from './files';
 import { isLayerFile } from './kustomize/patches';
-import { folderOf, nameOf, resolvePath, sameFolder, withSlashes } from './paths';
+import { folderOf, isInState, nameOf, resolvePath, sameFolder, withSlashes } from './paths';
 import { planPath } from './plans';
 import { areVersions, isPart } from './proposal/whole-or-part';
-import { isInState, roleInState } from './tree/saved-state';
+import { roleInState } from './tree/saved-state';
 
 /** A file that belongs to another one by its name. */
 export interface Neighbour {

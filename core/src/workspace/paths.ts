@@ -22,6 +22,11 @@ export function relativePath(from: string, to: string): string {
   return '../'.repeat(from.slice(length).split('/').length - 1) + to.slice(length);
 }
 
+/** Returns true for a file directly in a folder `state`. */
+export function isInState(path: string): boolean {
+  return /(?:^|\/)state\/[^/]+$/.test(path);
+}
+
 export function sameFolder(one: string, other: string): boolean {
   return folderOf(one) === folderOf(other);
 }

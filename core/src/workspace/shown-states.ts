@@ -4,8 +4,8 @@ import type { Cluster } from '../input/cluster/cluster';
 import { isWorse, notInPd, stateOfWord } from '../input/cluster/shown';
 import { instanceFinder } from '../input/formats/pd/match';
 import type { InputFile } from './files';
-import { resolvePath } from './paths';
-import { isInState, listsStoresOf, stateFolderOf } from './tree/saved-state';
+import { isInState, resolvePath } from './paths';
+import { listsStoresOf, stateFolderOf } from './tree/saved-state';
 
 /**
  * Reads pasted output, such as that of `tiup cluster display`, and records in `cluster.shown`:

@@ -125,7 +125,9 @@ describe('a Kustomize overlay', () => {
       const [answer, rows] = [survive(files), overview(files)];
       assert.match(answer.ok ? '' : render(answer.problem, 'en'), cause);
       assert.ok(rows.ok);
-      assert.match(rows.result.clusters.find(({ path }) => path.startsWith('prod/'))?.problem ?? '', cause);
+      const row = rows.result.clusters.find(({ path }) => path.startsWith('prod/'));
+      assert.match(row?.problem ?? '', cause);
+      assert.equal(row?.outcome.status, 'failed');
       assert.ok(findingsOf({ ...base, ...texts }).some(({ severity }) => severity === 'error'));
     });
 

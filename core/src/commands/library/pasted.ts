@@ -23,10 +23,9 @@ import { lackedFactId, type Remark, type Remarked, remarksOf } from '../../model
 import type { InputFile } from '../../workspace/files';
 import { kubectlOutputOf } from '../../workspace/kubectl/output';
 import { isEarlierListName } from '../../workspace/neighbours';
-import { resolvePath } from '../../workspace/paths';
+import { isInState, resolvePath } from '../../workspace/paths';
 import { planPath } from '../../workspace/plans';
 import { withSaveAdvice } from '../../workspace/record/kubectl-lists';
-import { isInState } from '../../workspace/tree/saved-state';
 import { earlierList, hasStores, pastedDumpPath, pastedOf, withOutputs } from './beside-topology';
 import { asGiven, type CommandInput, type InputTopic, withMoreWarnings } from './command-input';
 import { type FileOrigin, withOrigins } from './origins';

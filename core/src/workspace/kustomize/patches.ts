@@ -8,7 +8,6 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { isArgoOverride, mayHaveDeliveries } from '../../input/formats/gitops';
 import type { ReadFile } from '../files';
 import { resolvePath } from '../paths';
-import { scopesOf } from '../tree/scopes';
 import { isKustomization } from './build/kustomization';
 
 /** Returns true for a kustomization, and for a file with objects of Flux or Argo CD. */
@@ -34,6 +33,7 @@ export function isKustomizeInput(path: string, text: string): boolean {
 export function markPatchesAsFragments(
   clusters: readonly Cluster[],
   files: readonly ReadFile[],
+  scopeOf: (path: string) => string,
 ): readonly Cluster[] {
   const kustomizations = files.flatMap(({ parsed }) => (isKustomization(parsed.path) ? parsed : []));
   const resources = kustomizations.flatMap((file) => pathsUnder(file, 'resources'));
@@ -45,7 +45,6 @@ export function markPatchesAsFragments(
   ];
   const isWholeWith = ({ kind, fragment, version, path }: Cluster, origin: string) =>
     kind === 'tidbcluster' && !fragment && version.origin === origin && !patches.includes(path);
-  const scopeOf = scopesOf(files);
   return clusters.map((cluster) => {
     if (cluster.kubernetes && patches.includes(cluster.path))
       return { ...cluster, fragment: true, isPatch: true };

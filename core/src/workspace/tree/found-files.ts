@@ -5,10 +5,10 @@ import { kindByName } from '../../input/formats/pd/kind';
 import { isKubectlName } from '../../input/import/kubectl/file-names';
 import type { InputFile } from '../files';
 import { isPlanName, isWorthReading, mayBelong } from '../neighbours';
-import { folderOf, isSameName, nameOf } from '../paths';
+import { folderOf, isInState, isSameName, nameOf } from '../paths';
 import { planPath } from '../plans';
 import type { CandidateFile, FileView, LoadedFile, Located, NeighbourFile } from './file-view';
-import { isInState, isOutput, listsStoresOf } from './saved-state';
+import { isOutput, listsStoresOf } from './saved-state';
 import { strayKindOf } from './stray-kinds';
 
 /** Returns false if the text of a candidate that is `listed` or `other` shows that it cannot matter. */

@@ -5,7 +5,7 @@ import { dumpKindByContent, jsonStart, kindByName } from '../../input/formats/pd
 import { historyPath } from '../../input/import/history/history';
 import { isKubectlName } from '../../input/import/kubectl/file-names';
 import { hasKnownOutput } from '../../input/import/read';
-import { folderOf, nameOf, resolvePath } from '../paths';
+import { folderOf, isInState, nameOf, resolvePath } from '../paths';
 import { mayMatter } from './harmless-names';
 
 /**
@@ -21,10 +21,6 @@ export function roleInState(
   if (name.endsWith('.json/')) return kindByName(name.slice(0, -1)) && 'dump';
   if (/^[^.].*\.json$/i.test(name) || isKubectlName(name)) return 'dump';
   return /\.log$/i.test(name) || mayMatter(name, listing) ? 'output' : undefined;
-}
-
-export function isInState(path: string): boolean {
-  return /(?:^|\/)state\/[^/]+$/.test(path);
 }
 
 /** Returns the folder `state` that a file lies in, or else the one beside it. */
