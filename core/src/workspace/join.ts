@@ -65,7 +65,11 @@ export function joinClusters(
     }),
   );
   // `markPatchesAsFragments` turns each manifest that only patches another into a fragment.
-  const clusters = markPatchesAsFragments(joinKubernetes(withTiupBases, basesOf(files), scopeOf), files);
+  const clusters = markPatchesAsFragments(
+    joinKubernetes(withTiupBases, basesOf(files), scopeOf),
+    files,
+    scopeOf,
+  );
   return { clusters: clusters.map((cluster) => withKubernetesBase(cluster, clusters, files)), findings };
 }
 
