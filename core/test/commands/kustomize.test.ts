@@ -212,6 +212,37 @@ describe('a base', () => {
       assert.deepEqual(rowsOf({ ...base, ...texts }), names));
 });
 
+describe('the groups of Operator 2 in an overlay', () => {
+  const object = (kind: string, name: string, spec: string) =>
+    `apiVersion: core.pingcap.com/v1alpha1\nkind: ${kind}\nmetadata: {name: ${name}}\nspec: ${spec}\n`;
+  const template = (volumes: string) =>
+    `{cluster: {name: orders}, replicas: 3, template: {spec: {version: v8.5.3${volumes}}}}`;
+  const disk = ', volumes: [{name: data, mounts: [{type: data}], storage: 100Gi}]';
+  const groups = [
+    object('Cluster', 'orders', '{}'),
+    object('PDGroup', 'pd', template(disk)),
+    object('TiKVGroup', 'kv', template(disk)),
+    object('TiDBGroup', 'db', template('')),
+  ].join('---\n');
+  const advised = `patches: [{target: {kind: .*Group}, patch: "- {op: replace, path: /spec/cluster/name, value: a-orders}"}]`;
+
+  for (const [edits, mark, severities] of [
+    ['namePrefix: a-', 'unknown', ['warning']],
+    [`namePrefix: a-\n${advised}`, 'ok', []],
+    ['namespace: shop', 'ok', []],
+  ] as const)
+    it(`are ${mark} after ${edits}`, () => {
+      const texts = { ...base, 'base/db.yaml': groups, ...overlay(edits) };
+      const answer = survive(filesOf(texts));
+      assert.equal(answer.ok && answer.result.outcome.status, mark);
+      const found = findingsOf(texts).filter(({ code }) => code === 'k8s/cluster-not-here');
+      assert.deepEqual(
+        found.map(({ severity }) => severity),
+        severities,
+      );
+    });
+});
+
 describe('a list of all applications', () => {
   it('leaves the cluster to its own overlay', () => {
     const list = {

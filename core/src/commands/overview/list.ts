@@ -22,6 +22,7 @@ import type { InputFile } from '../../workspace/files';
 import { withoutLaterStates } from '../../workspace/joining';
 import { failedOverlays, overlayProblem } from '../../workspace/kustomize/doubts';
 import { withoutBases } from '../../workspace/kustomize/lineage';
+import { renamedClusterOf } from '../../workspace/kustomize/renamed-cluster';
 import { renderingAt } from '../../workspace/kustomize/rendered-files';
 import { planPath } from '../../workspace/plans';
 import { lostTopology, unreadFindings } from '../../workspace/record/findings';
@@ -108,6 +109,8 @@ function deployedClusters(analysis: Analysis): Found[] {
     // A topology that has lost its `pd_servers` reads like a scale-out file.
     const isScaleOut = kind === 'tiup-scale-out' && !isMeantAsTopology(path, analysis);
     if (fragment && (isPatch || isScaleOut || (kubernetes !== undefined && wholeNames.has(name)))) return [];
+    // The row of the groups says that they lack this Cluster.
+    if (fragment && clusters.some((groups) => renamedClusterOf(groups, clusters) === cluster)) return [];
     const problem = fragment
       ? fragmentProblem(cluster, analysis)
       : (overlayProblem(renderingAt(path, analysis.files)?.overlay, analysis) ??

@@ -1,6 +1,8 @@
 import { compareTexts } from '../../base/collections/natural';
 import { tr } from '../../base/messages/message';
+import { paragraph } from '../../base/messages/punctuation';
 import { mapAt, scalarAt } from '../../base/text/tree/walk';
+import { renamedClusterOf, renamedClusterWords } from '../../workspace/kustomize/renamed-cluster';
 import type { Rule } from '../rule';
 import { podSetsOf } from './pod-sets';
 
@@ -9,7 +11,7 @@ export const clusterNotHere: Rule = {
   severity: 'information',
   title: tr('A cluster that no file defines'),
   onFragments: true,
-  check: function* (cluster) {
+  check: function* (cluster, { clusters }) {
     const { joins, namespace } = cluster.kubernetes ?? {};
     // A TidbCluster can join another. `joins` names that other cluster, but only if it is missing from the files. The
     // rule `k8s/self-reference` reports a cluster that joins itself.
@@ -24,7 +26,14 @@ export const clusterNotHere: Rule = {
     const [at] = podSetsOf(cluster)
       .flatMap(({ spec }) => scalarAt(mapAt(spec, 'cluster'), 'name') ?? [])
       .sort((a, b) => compareTexts(a.block.path, b.block.path));
-    if (at !== undefined) yield { at, template: missingClusterMessage, args: { name: cluster.name } };
+    if (at === undefined) return;
+    const other = renamedClusterOf(cluster, clusters);
+    if (other === undefined) {
+      yield { at, template: missingClusterMessage, args: { name: cluster.name } };
+      return;
+    }
+    const { reason, advice } = renamedClusterWords(cluster, other);
+    yield { at, severity: 'warning', ...paragraph([reason, advice]) };
   },
 };
 

@@ -6,6 +6,7 @@
 import { groupBy } from '../../base/collections/maps';
 import { remembered, rememberedPair } from '../../base/collections/remembered';
 import { syntaxRefusal } from '../../base/findings/broken-text';
+import { message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { asDeployed } from '../../input/cluster/as-running';
@@ -17,6 +18,7 @@ import { savedHistoryOf } from '../growth/saved-history';
 import { kubectlFilesOf } from '../kubectl/choose';
 import { leftOutOf } from '../kustomize/doubts';
 import { basesUnder } from '../kustomize/lineage';
+import { renamedClusterOf, renamedClusterWords } from '../kustomize/renamed-cluster';
 import { isPlanName } from '../neighbours';
 import { folderOf, sameFolder } from '../paths';
 import { planPath } from '../plans';
@@ -32,6 +34,8 @@ import { outrankedDumps, unfittingLists, unreadOutput } from './saved-output';
 import { strayEntries } from './strays';
 import { isUnknownFile, unknownFile } from './unknown-files';
 
+const clusterMissing = tr('its groups name a Cluster that the overlay lacks');
+
 /** Returns the entries of the files that are not simply used. A file may have several. */
 export const recordOf = rememberedPair((cluster: Cluster, workspace: Workspace): readonly FileEntry[] => {
   const { files, clusters, plans } = workspace;
@@ -46,6 +50,7 @@ export const recordOf = rememberedPair((cluster: Cluster, workspace: Workspace):
   return [
     ...unknown.filter(({ path }) => !workspace.layering?.parts.has(path)),
     ...brokenTopologies(cluster, files),
+    ...missingCluster(cluster, clusters),
     ...ofPlans.filter(({ path }) => planPaths.includes(path.toLowerCase())),
     ...ofOutput.filter(({ path }) => isOutputOf(cluster, path, workspace)),
     ...(sources ? kubectlFileEntries(lists, sources) : []),
@@ -66,6 +71,14 @@ function borrowedFrom({ overlay, path }: Cluster, files: readonly AnalysedFile[]
   const hasPlan = (manifest: string) => files.some((file) => file.path === planPath(manifest));
   if (overlay === undefined || hasPlan(path)) return [];
   return overlay.bases.slice(0, overlay.bases.findIndex(hasPlan) + 1);
+}
+
+function missingCluster(groups: Cluster, clusters: readonly Cluster[]): FileEntry[] {
+  const other = renamedClusterOf(groups, clusters);
+  if (other === undefined || groups.overlay === undefined) return [];
+  const { reason, advice, headline } = renamedClusterWords(groups, other);
+  const doubt = { headlines: [headline], clause: message(clusterMissing), advice } as const;
+  return [{ path: groups.overlay.path, use: 'used', reason, isQuiet: true, doubt }];
 }
 
 /** The verdict and the warnings name these errors already, as they name all errors of the cluster's own files. */

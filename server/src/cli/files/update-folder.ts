@@ -4,7 +4,7 @@ import { lstat, readFile, rename, rm } from 'node:fs/promises';
 import { type Message, message, type Result, refused, tr } from '#core/base';
 import { isPlainTopology } from '#core/commands';
 import { dumpPath, type EarlierImport, type Imported, importedPaths } from '#core/generate';
-import { earlierListsFolder } from '#core/input';
+import { earlierListsFolder, writtenPath } from '#core/input';
 import { type InputFile, openWorkspace, planPath } from '#core/workspace';
 import { decode } from '../../files/decode';
 import { errorCodeOrMessage } from '../../files/read-text';
@@ -19,6 +19,9 @@ import { replaceFile } from './replace';
 import { pathIn } from './spelling';
 
 const messages = {
+  overlay: tr(
+    '{folder} is an overlay, which an import does not edit. To save its state, run `regionwise collect {folder} | sh`.',
+  ),
   noCluster: tr('{folder} has no earlier import and no topology. Leave out --update for the first import.'),
   several: tr(
     '{folder} has several clusters: {names}. Give each its own folder, because a folder keeps one history.',
@@ -37,6 +40,12 @@ export async function readFolder(folder: string, terminal: Terminal): Promise<Re
   const related = (await readFiles([topology], inFolder)).files.filter(
     ({ path, foundAs }) => path !== dumpPath('regions') && foundAs !== 'output',
   );
+  if (
+    openWorkspace(related).clusters.some(
+      ({ overlay }) => overlay?.folder === '.' && overlay.bases.some((path) => path.includes('/')),
+    )
+  )
+    return refused(messages.overlay, { folder });
   const files = new Map<string, InputFile>(related.map((file) => [file.path, file]));
   for (const path of importedPaths(topology).filter((name) => name !== dumpPath('regions'))) {
     try {
@@ -67,7 +76,7 @@ async function topologiesIn(terminal: Terminal): Promise<string[]> {
     ({ kind, fragment }) => kind === 'operator-v2' && !fragment,
   );
   const isCluster = (file: InputFile) =>
-    isPlainTopology(file) || grouped.some(({ path }) => path === file.path);
+    isPlainTopology(file) || grouped.some(({ path }) => writtenPath(path) === file.path);
   return files.flatMap((file) => (names.includes(file.path) && isCluster(file) ? file.path : []));
 }
 

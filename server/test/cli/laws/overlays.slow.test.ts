@@ -49,6 +49,15 @@ describe('an overlay on the command line', () => {
       );
   });
 
+  it('is not edited by an import', () => {
+    desk.write({
+      'pods.txt':
+        'NAME                 READY   STATUS    RESTARTS   AGE\nprod-orders-tikv-0   1/1     Running   0          1d\n',
+    });
+    const { err } = desk.run(['import', 'pods.txt', '--update', '--output', 'overlays/prod']);
+    assert.match(err, /is an overlay.*regionwise collect overlays\/prod/);
+  });
+
   it('is found from inside its base', () => {
     const inBase: Desk = Object.create(desk, { folder: { value: join(desk.folder, 'base') } });
     const { out, err } = inBase.run(['survive', '.']);
