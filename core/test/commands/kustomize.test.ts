@@ -184,6 +184,24 @@ describe('a base', () => {
     assert.match(String(warnings), /Its overlay is prod\./);
   });
 
+  for (const [change, patch] of [
+    ['removes PD', `${head}spec: {pd: null}`],
+    [
+      'leaves a Pod out',
+      head.replace('orders', `orders, annotations: {tikv.tidb.pingcap.com/delete-slots: '[0]'}`),
+    ],
+  ])
+    it(`loses its ✓ if an overlay ${change}`, () => {
+      const texts = {
+        ...base,
+        ...overlay('patches: [{path: p.yaml}]'),
+        'prod/p.yaml': patch ?? '',
+        ...overlay('', 'dev'),
+      };
+      assert.equal(surviveOf(texts, 'base/').outcome.status, 'unknown');
+      assert.deepEqual(rowsOf(texts), ['dev/orders', 'prod/orders']);
+    });
+
   const rowsOf = (texts: Texts) => {
     const answer = overview(filesOf(texts));
     return answer.ok ? answer.result.clusters.map(({ name }) => name).sort() : [];
@@ -196,6 +214,11 @@ describe('a base', () => {
       'Flux beside an overlay',
       { ...overlay('namePrefix: a-'), 'fleet/db.yaml': flux },
       ['a-orders', 'orders'],
+    ],
+    [
+      'Flux above an overlay',
+      { ...overlay('namePrefix: a-'), 'fleet/db.yaml': flux.replace('base', 'prod') },
+      ['a-orders'],
     ],
     [
       'an overlay of an overlay',

@@ -108,7 +108,11 @@ function deployedClusters(analysis: Analysis): Found[] {
     const { fragment, isPatch, kind, kubernetes, name, path } = cluster;
     // A topology that has lost its `pd_servers` reads like a scale-out file.
     const isScaleOut = kind === 'tiup-scale-out' && !isMeantAsTopology(path, analysis);
-    if (fragment && (isPatch || isScaleOut || (kubernetes !== undefined && wholeNames.has(name)))) return [];
+    if (
+      fragment &&
+      (isPatch || isScaleOut || (kubernetes !== undefined && !cluster.overlay && wholeNames.has(name)))
+    )
+      return [];
     // The row of the groups says that they lack this Cluster.
     if (fragment && clusters.some((groups) => renamedClusterOf(groups, clusters) === cluster)) return [];
     const problem = fragment

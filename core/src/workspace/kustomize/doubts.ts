@@ -12,10 +12,10 @@ import type { Workspace } from '../workspace';
 import { build } from './build/build';
 import type { Layer } from './build/types';
 import { commandOf } from './layers';
-import { overlaysOf } from './lineage';
+import { renderedFrom } from './lineage';
 import { type BuiltOverlay, errorsOf, fileOf, isDelivered } from './overlays';
 import { isSameObject } from './patches';
-import { keepsSpecs, renderingAt, writtenLine } from './rendered-files';
+import { keepsContent, renderingAt, writtenLine } from './rendered-files';
 
 const messages = {
   patch: tr(
@@ -153,7 +153,7 @@ export function differingOverlays(base: Cluster, workspace: Workspace, needsName
   if (!base.isBase) return [];
   const { files, clusters, plans } = workspace;
   const own = filesOf(base).flatMap((path) => renderingAt(path, files) ?? []);
-  return overlaysOf(base, clusters).filter((cluster) => {
+  return renderedFrom(base, clusters).filter((cluster) => {
     const renderings = filesOf(cluster).flatMap((path) => renderingAt(path, files) ?? []);
     const isRenamed =
       cluster.name !== base.name || cluster.kubernetes?.namespace !== base.kubernetes?.namespace;
@@ -167,7 +167,7 @@ export function differingOverlays(base: Cluster, workspace: Workspace, needsName
         cluster.placement?.policies.length !== base.placement?.policies.length,
       ].some(Boolean) ||
       renderings.some(({ overlay: { built } }) => built.gaps.length + errorsOf(built).length > 0) ||
-      !renderings.every((one) => keepsSpecs(one, own))
+      !renderings.every((one) => keepsContent(one, own))
     );
   });
 }
@@ -177,15 +177,16 @@ export function overlayNotes(cluster: Cluster, workspace: Workspace): Message[] 
   const notes = leftOutOf(cluster, workspace).map(({ reason }) => reason);
   if (!isOnlyBase(cluster, workspace)) return notes;
   const { name } = cluster;
-  const overlays = overlaysOf(cluster, workspace.clusters);
-  const [first, second] = overlays;
+  const overlays = renderedFrom(cluster, workspace.clusters);
+  const [first] = overlays;
+  const isOnly = overlays.every(({ overlay }) => overlay?.folder === first?.overlay?.folder);
   if (first === undefined) return [message(messages.unseen, { name }), ...notes];
   const args = {
     name,
     first: operandOf(first, workspace),
     overlays: overlayNames(overlays),
   };
-  return [message(second ? messages.base : messages.baseOfOne, args), ...notes];
+  return [message(isOnly ? messages.baseOfOne : messages.base, args), ...notes];
 }
 
 /** Returns why an overlay gives no answer: Kustomize would fail, or all its manifests come from elsewhere. */

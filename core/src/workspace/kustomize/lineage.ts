@@ -13,9 +13,14 @@ export function isRenderedFrom(cluster: Cluster, base: Cluster, clusters: readon
   return fitting.length === 0 || (cluster.name.includes(base.name) && base.name.length === longest);
 }
 
-/** Returns the deployed clusters that overlays make of a cluster. */
+/** Returns what the deployed overlays make of a cluster, even if that is no whole cluster any more. */
+export function renderedFrom(base: Cluster, clusters: readonly Cluster[]): Cluster[] {
+  return clusters.filter((one) => !one.isBase && isRenderedFrom(one, base, clusters));
+}
+
+/** Works like `renderedFrom`, and returns only whole clusters. */
 export function overlaysOf(base: Cluster, clusters: readonly Cluster[]): Cluster[] {
-  return clusters.filter((one) => !one.isBase && !one.fragment && isRenderedFrom(one, base, clusters));
+  return renderedFrom(base, clusters).filter(({ fragment }) => !fragment);
 }
 
 /** Returns the clusters that an overlay's cluster is made of. */

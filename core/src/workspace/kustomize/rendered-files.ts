@@ -5,9 +5,9 @@
 
 import { renderedPath } from '../../base/text/rendered-path';
 import { LineIndex } from '../../base/text/tree/lines';
-import type { ParsedFile, Place } from '../../base/text/tree/node';
+import type { MapNode, ParsedFile, Place } from '../../base/text/tree/node';
 import { absolute, sourceOf } from '../../base/text/tree/place';
-import { mapAt, textAt } from '../../base/text/tree/walk';
+import { asScalar, entries, mapAt, textAt } from '../../base/text/tree/walk';
 import type { Cluster, DocumentKind } from '../../input/cluster/cluster';
 import { filesOf } from '../../input/cluster/described-in';
 import type { ReadFile } from '../files';
@@ -137,12 +137,25 @@ export function writtenLine(place: Place, files: readonly MaybeRendered[]): { pa
   return { path, line: new LineIndex(text, whole).position(absolute(at).from).line + 1 };
 }
 
-/** Returns whether an overlay has left the `spec` of its objects as its base has it. `base` is empty for a user's file. */
-export function keepsSpecs({ objects }: Rendering, base: readonly Rendering[]): boolean {
+/**
+ * Returns whether an overlay has changed no more than names, labels and others' annotations in the objects of its base.
+ * `base` is empty for a user's file.
+ */
+export function keepsContent({ objects }: Rendering, base: readonly Rendering[]): boolean {
   const before = new Map(
     base.flatMap((one) => one.objects.map(({ source, root }) => [source, root] as const)),
   );
-  return objects.every(
-    ({ source, root }) => mapAt(root, 'spec') === mapAt(before.get(source) ?? source, 'spec'),
-  );
+  // TiDB Operator takes orders from its annotations, such as which Pods to leave out.
+  const orders = (root: MapNode) =>
+    entries(mapAt(root, 'metadata', 'annotations'))
+      .flatMap(({ key, value }) =>
+        key.text.includes('pingcap.com/') ? [key.text, asScalar(value)?.text] : [],
+      )
+      .join();
+  return objects.every(({ source, root }) => {
+    const old = before.get(source) ?? source;
+    return (
+      ['spec', 'data'].every((key) => mapAt(root, key) === mapAt(old, key)) && orders(root) === orders(old)
+    );
+  });
 }
