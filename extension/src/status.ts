@@ -24,6 +24,7 @@ const kindNames: Readonly<Record<string, () => string>> = {
   'tiup-scale-out': () => l10n.t('TiUP scale-out'),
   tidbcluster: () => 'TidbCluster',
   'operator-v2': () => 'TiDB Operator v2',
+  kustomization: () => 'Kustomize',
   plan: () => l10n.t('Regionwise plan file'),
   scenario: () => l10n.t('Regionwise scenario'),
   'pd-json': () => l10n.t('PD placement rules'),

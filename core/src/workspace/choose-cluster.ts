@@ -11,7 +11,7 @@ import { clusterId } from '../input/cluster/cluster-id';
 import { baseOf, filesOf } from '../input/cluster/described-in';
 import { adviceForUnreadableFile } from '../input/import/instead';
 import { withoutLaterStates } from './joining';
-import { failedOverlays } from './kustomize/doubts';
+import { failedOverlays, namedBuildProblem } from './kustomize/doubts';
 import { nameWithFolder, withoutBases } from './kustomize/lineage';
 import { isKustomizeInput } from './kustomize/patches';
 import { hasNode } from './proposal/drifted-nodes';
@@ -63,6 +63,10 @@ export function chooseCluster(
   // The base of a broken overlay must not answer in its place.
   const [failed] = failedOverlays(workspace);
   if (failed && (name === undefined || clusters.length === 0)) return { ok: false, problem: failed.problem };
+  const isUnrequested = ({ path }: Cluster) =>
+    workspace.files.some((file) => file.companion && file.path === path);
+  const unbuilt = clusters.every(isUnrequested) ? namedBuildProblem(workspace) : undefined;
+  if (unbuilt) return { ok: false, problem: unbuilt };
   if (clusters.length === 0 && firstFragment !== undefined)
     return { ok: false, problem: fragmentProblem(firstFragment, workspace) };
   if (clusters.length === 0) {

@@ -71,8 +71,8 @@ function secretsInValue(text: string, name = ''): readonly SecretSpan[] {
       ? noSecrets
       : [{ from: flagPrefix.length, to: text.length, path: [flag], isExact: true }];
   const patternSpans = [...secretsInText(text), ...secretsInComments('', text)];
-  // The patterns may miss secrets in an embedded file. So parse the text too if it has a secret name, `-p` or `-u`.
-  const mayHaveMore = text.match(/[\w.-]+/g)?.some((word) => isSecretName(word) || /^-[pu]/.test(word));
+  // The patterns may miss secrets in an embedded file. So parse the text too if it has a secret name, `env`, `-p` or `-u`.
+  const mayHaveMore = text.match(/[\w.-]+/g)?.some((word) => isSecretName(word) || /^-[pu]|^env$/.test(word));
   return patternSpans.length > 0 || mayHaveMore ? secretsInEmbeddedFile(text, name, patternSpans) : noSecrets;
 }
 

@@ -1,15 +1,17 @@
 /** Says why an answer is not the whole truth about what is deployed: it is for a base, or an overlay is not fully applied. */
 
 import { rememberedPair } from '../../base/collections/remembered';
+import type { Finding } from '../../base/findings/finding';
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import { mapAt, scalarsWhere } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import { filesOf, manifestsOf } from '../../input/cluster/described-in';
 import { renderCommand } from '../../input/formats/gitops';
-import { sameFolder } from '../paths';
+import { folderOf, sameFolder } from '../paths';
 import type { Workspace } from '../workspace';
 import { build } from './build/build';
+import { isKustomization, kustomizationIn } from './build/kustomization';
 import type { Layer } from './build/types';
 import { commandOf } from './layers';
 import { renderedFrom } from './lineage';
@@ -193,7 +195,7 @@ export function overlayNotes(cluster: Cluster, workspace: Workspace): Message[] 
 export function overlayProblem(overlay: BuiltOverlay | undefined, workspace: Workspace): Message | undefined {
   if (overlay === undefined) return undefined;
   const [error] = errorsOf(overlay.built);
-  if (error) return message(messages.fails, { place: lineOf(error.at, workspace), problem: error.message });
+  if (error) return failureAt(error, workspace);
   return overlay.manifests.size === 0 && overlay.built.gaps.length > 0
     ? message(messages.notRendered, { path: overlay.layer.path, ...gapArgs(overlay, workspace) })
     : undefined;
@@ -214,6 +216,21 @@ export function failedOverlays(workspace: Workspace): { path: string; problem: M
     const problem = isRequested && !hasCluster ? overlayProblem(overlay, workspace) : undefined;
     return problem ? { path, problem } : [];
   });
+}
+
+/** Returns why a kustomization that the user has named cannot be built. Nothing else tells that it is meant for a cluster. */
+export function namedBuildProblem(workspace: Workspace): Message | undefined {
+  const { files, layering } = workspace;
+  const [error] = files.flatMap(({ path, companion, inSubfolder }) => {
+    const isNamed = layering && !companion && !inSubfolder && isKustomization(path);
+    const layer = isNamed ? kustomizationIn(folderOf(path), layering.tree) : undefined;
+    return layer && layering ? errorsOf(build(layer, layering.tree)) : [];
+  });
+  return error && failureAt(error, workspace);
+}
+
+function failureAt({ at, message: problem }: Finding, workspace: Workspace): Message {
+  return message(messages.fails, { place: lineOf(at, workspace), problem });
 }
 
 /** Returns a warning for each requested overlay whose manifests come from elsewhere. */

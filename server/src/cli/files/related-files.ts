@@ -20,6 +20,7 @@ import {
   isScenarioName,
   isWorthReading,
   mayBeNeighbour,
+  type NeighbourFile,
   neighbourhoodOf,
   planPath,
   resolvePath,
@@ -83,7 +84,12 @@ export class RelatedFileLoader implements FileView<Location> {
     if (!(await this.loadCandidates(main))) return [];
     const isScenario = referencesOf(source.file).scenario !== undefined;
     const related: LocatedFile[] = [];
-    for (const { file: location, link, flags } of neighbourhoodOf<Location>(main, this)) {
+    // A named kustomization comes with all that it lists, so that only a file which is really missing is called so.
+    const listed = (
+      source.file.inSubfolder || !isKustomization(mainPath) ? [] : candidatesFor<Location>(main, this)
+    ).flatMap((one) => (one.link === 'layered' ? { ...one, flags: {} } : []));
+    const neighbours: NeighbourFile<Location>[] = [...neighbourhoodOf<Location>(main, this), ...listed];
+    for (const { file: location, link, flags } of neighbours) {
       const { path, absolute } = location;
       const file = link === 'unsearched' ? { path, text: '' } : this.files.get(absolute);
       if (

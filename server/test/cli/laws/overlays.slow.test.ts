@@ -49,6 +49,20 @@ describe('an overlay on the command line', () => {
       );
   });
 
+  for (const [resource, said] of [
+    ['../../bsae', /kustomization\.yaml:1: bsae is missing/],
+    ['.', /kustomization\.yaml:1: .*(?:includes itself|cycle)/],
+    ['../web', /None of the files describes a TiDB cluster/],
+  ] as const)
+    it(`is refused with the cause if it only lists ${resource}`, () => {
+      desk.write({
+        'overlays/new/kustomization.yaml': `resources: [${resource}]\n`,
+        'overlays/web/kustomization.yaml': 'resources: [web.yaml]\n',
+        'overlays/web/web.yaml': 'apiVersion: v1\nkind: Service\nmetadata: {name: web}\n',
+      });
+      assert.match(desk.run(['survive', 'overlays/new']).err, said);
+    });
+
   it('is not edited by an import', () => {
     desk.write({
       'pods.txt':
