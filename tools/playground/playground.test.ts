@@ -9,7 +9,7 @@ describe('the playground', () => {
     assert.ok(samples.length >= 15);
     for (const { name, about, files } of samples) {
       assert.match(about['zh-cn'], /\p{Script=Han}/u, name);
-      assert.match(files[0]?.name ?? '', /^(?:base\/)?(?:topology|tidb-cluster|cluster)\.yaml$/, name);
+      assert.match(files[0]?.name ?? '', /^(?:topology|tidb-cluster|cluster)\.yaml$/, name);
     }
   });
 

@@ -19,7 +19,6 @@ export const inChinese: Readonly<Record<string, string>> = {
   scenarios: '十个常见问题的场景：故障、维护、扩缩容与滚动重启',
   writes: 'AUTO_INCREMENT 与 AUTO_RANDOM 的对比、批量导入、删表，以及一年的数据增长',
   kubernetes: '带 TiFlash 的 TidbCluster',
-  overlays: 'Kustomize 的 base 及 staging、生产两个 overlay：一个缺少 PD，另一个磁盘空间不足',
   'operator-v2': 'TiDB Operator v2 的各个 Group，分在两个文件里：三个可用区七个 TiKV，block cache 偏大',
   'worked-example': '容量规划：逐项算出示例中的每个数字',
   disaggregated: '存算分离的 TiFlash：按查询计算 Compute Node 数量、S3 故障，以及明文写在配置里的密钥',

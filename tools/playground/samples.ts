@@ -24,8 +24,8 @@ function filesOf(sample: string): Sample['files'] {
     }));
 }
 
-/** The cluster first, then its plan or its kustomization, then what else belongs to it. */
+/** The cluster first, then its plan, then what else belongs to it. */
 function rank(name: string): number {
   if (!name.endsWith('.yaml') || name.endsWith('.scenario.yaml') || name === 'scale-out.yaml') return 2;
-  return /\.plan\.yaml$|kustomization\.yaml$/.test(name) ? 1 : 0;
+  return name.endsWith('.plan.yaml') ? 1 : 0;
 }

@@ -7,9 +7,9 @@ import { isDumpName, neighboursOf } from '#core/workspace/neighbours';
 import { resolvePath } from '#core/workspace/paths';
 import { runInThread } from '../cli/command';
 
-/** The samples: a folder is what the command line is given. Scenarios and changes are given file by file. */
+/** The samples with one cluster: a folder is what the command line is given. Scenarios and changes are given file by file. */
 export const samples = readdirSync('samples', { withFileTypes: true })
-  .filter((entry) => entry.isDirectory() && !['scenarios', 'changes'].includes(entry.name))
+  .filter((entry) => entry.isDirectory() && !['scenarios', 'changes', 'overlays'].includes(entry.name))
   .map(({ name }) => `samples/${name}`);
 
 const printed = new Map<string, string>();
