@@ -128,12 +128,10 @@ export async function testWriting(workbench: Workbench, editor: Editor, tally: T
     const rowAt = (index: number) =>
       workbench.page.locator(`.suggest-widget.visible [data-index="${index}"]`);
     for (const [line, typed, keys] of typedKeys) {
-      // A busy editor drops the list, so the letters are typed again over the earlier ones.
-      await workbench.repeatUntil(async () => {
-        await workbench.goTo(line, 5);
-        await workbench.page.keyboard.press('Shift+End');
-        await workbench.type(typed);
-      }, rowAt(0));
+      await workbench.goTo(line, 5);
+      await workbench.type(typed);
+      // A busy editor drops the list that typing opens, so it is asked for.
+      await workbench.suggest(keys[0]);
       for (const [row, key] of keys.entries()) await rowAt(row).filter({ hasText: key }).waitFor();
       await workbench.screenshot(`complete-${typed}`);
       for (const _ of typed) await workbench.page.keyboard.press('Backspace');
