@@ -10,7 +10,7 @@ import { print } from './one-screen';
 
 function filesOf(sample: string) {
   return readdirSync(`samples/${sample}`, { recursive: true, encoding: 'utf8' })
-    .filter((file) => /\.(?:yaml|json|sql)$/.test(file) && !/scenario|scale-out/.test(file))
+    .filter((file) => /\.(?:yaml|json|sql)$/.test(file) && !/scenario|scale-out|staging/.test(file))
     .map((file) => ({
       path: file.replaceAll('\\', '/'),
       text: readFileSync(`samples/${sample}/${file}`, 'utf8'),
