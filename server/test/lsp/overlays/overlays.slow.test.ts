@@ -324,7 +324,13 @@ describe('language server: a manifest beside a kustomization that only sets its 
   const features: Record<string, (tree: Tree) => Promise<unknown>> = {
     lenses: (tree) => tree.rows(path),
     findings: (tree) => mistakesIn(tree, path),
-    'hover of a section': hoverOn('tikv:'),
+    'hover of a section': async (tree) => {
+      // Beside a warning, a hover waits only briefly for the figures. A later one has them.
+      let hover = await hoverOn('tikv:')(tree);
+      for (let tries = 0; tries < 200 && !JSON.stringify(hover).includes('Needs'); tries++)
+        hover = await hoverOn('tikv:')(tree);
+      return hover;
+    },
     'hover of the memory': hoverOn('memory: 64Gi }'),
     'inlay hints': (tree) => tree.ask<InlayHint[]>('textDocument/inlayHint', path, whole),
     symbols: (tree) => tree.ask('textDocument/documentSymbol', path),
