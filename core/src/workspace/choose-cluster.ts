@@ -66,7 +66,7 @@ export function chooseCluster(
   const isUnrequested = ({ path }: Cluster) =>
     workspace.files.some((file) => file.companion && file.path === path);
   const unbuilt = clusters.every(isUnrequested) ? namedBuildProblem(workspace) : undefined;
-  if (unbuilt) return { ok: false, problem: unbuilt };
+  if (unbuilt && clusters.length > 0) return { ok: false, problem: unbuilt };
   if (clusters.length === 0 && firstFragment !== undefined)
     return { ok: false, problem: fragmentProblem(firstFragment, workspace) };
   if (clusters.length === 0) {
@@ -82,6 +82,7 @@ export function chooseCluster(
     const problem =
       unreadTopologyProblem(workspace) ??
       wrongFileAdvice ??
+      unbuilt ??
       requestedFiles.flatMap(({ path, read }) =>
         read.server ? message(messages.serverConfig, { path }) : [],
       )[0] ??

@@ -5,8 +5,6 @@ import { surviving } from '#core/answers/survive/survive';
 import type { Edit, Finding } from '#core/base/findings/finding';
 import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';
-import { checkEdits } from '#core/base/text/edit/checked-edits';
-import { parseFile } from '#core/base/text/parse';
 import { type Analysis, analyse } from '#core/check/analyse';
 import { fixAll } from '#core/check/fix';
 import { describeCluster } from '#core/model/description/describe';
@@ -14,6 +12,8 @@ import type { FailureResult, LevelResult } from '#core/model/results/results';
 import { failureState, recoveryOf } from '#core/model/results/state';
 import { wholeClusters } from '#core/workspace/choose-cluster';
 import { changedFiles, type InputFile } from '#core/workspace/files';
+import { checkedChanges } from '#core/workspace/kustomize/written-changes';
+import { openWorkspace } from '#core/workspace/workspace';
 
 /** A fix that was made, alone or with all safe ones. */
 export interface MadeFix {
@@ -56,10 +56,7 @@ export function hasFixes({ byFile }: Analysis): boolean {
 
 /** Returns the files after edits, which must pass their check. An edit to a file that is not there creates it. */
 export function edited(files: readonly InputFile[], edits: readonly Edit[]): readonly InputFile[] {
-  const checked = checkEdits(
-    edits,
-    files.map(({ path, text }) => parseFile(path, text)),
-  );
+  const checked = checkedChanges(edits, openWorkspace(files).files);
   assert.ok(checked.ok, checked.ok ? '' : render(checked.problem, 'en'));
   return changedFiles(files, checked.result);
 }

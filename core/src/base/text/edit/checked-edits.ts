@@ -7,6 +7,7 @@ import { groupBy } from '../../collections/maps';
 import { message, tr } from '../../messages/message';
 import type { Result } from '../../result';
 import { parseFile } from '../parse';
+import { writtenPath } from '../rendered-path';
 import { parseToml } from '../toml/toml';
 import type { Edit, ParsedFile, YamlNode } from '../tree/node';
 import { composeEdits } from './compose-edits';
@@ -68,7 +69,7 @@ export function checkedText(file: ParsedFile, edits: readonly Edit[]): Result<st
 
 function checkFile(file: ParsedFile, requestedEdits: readonly Edit[]): Result<FileChange> {
   const { path, text } = file;
-  const fileName = path.slice(path.lastIndexOf('/') + 1);
+  const fileName = writtenPath(path).slice(path.lastIndexOf('/') + 1);
   const syntaxRefusal = { ok: false, problem: message(messages.syntax, { path: fileName }) } as const;
   if (haveOverlap(splicesOf(requestedEdits))) {
     const areAliasesToBlame = !haveOverlap(splicesOf(requestedEdits.filter(({ at }) => !at.block.via)));
