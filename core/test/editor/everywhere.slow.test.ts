@@ -10,7 +10,7 @@ import { topologyHover } from '#core/editor/hover/hover';
 const samples = readdirSync('samples', { recursive: true, encoding: 'utf8' })
   // `one-letter` has a misspelt key on purpose.
   .filter((path) => !/^(?:changes|one-letter)/.test(path))
-  .filter((path) => /\.yaml$/.test(path) && !/\.(?:plan|scenario)\.yaml$/.test(path))
+  .filter((path) => /\.yaml$/.test(path) && !/(?:\.plan|\.scenario|kustomization)\.yaml$/.test(path))
   .map((path) => ({ path, text: readFileSync(join('samples', path), 'utf8') }));
 
 /** Keys at the start of their lines, with where they stand. */

@@ -20,7 +20,8 @@ function filesOf(sample: string, hasPlan: boolean) {
 
 describe('the lenses show the large figures of the report', () => {
   const language = 'en';
-  for (const sample of readdirSync('samples').filter((name) => !/README|changes/.test(name)))
+  const samples = readdirSync('samples').filter((name) => !/README|changes/.test(name));
+  for (const sample of samples.map((name) => (name === 'overlays' ? 'overlays/base' : name)))
     for (const hasPlan of new Set([false, filesOf(sample, true).length > filesOf(sample, false).length]))
       it(`samples/${sample}${hasPlan ? '' : ', without a plan file'}`, () => {
         const { clusters, plans } = analyse(filesOf(sample, hasPlan), { language, withoutRules: true });
