@@ -1,8 +1,7 @@
 import { type Message, message, tr } from '../base/messages/message';
 import { type Cluster, isTiKV } from '../input/cluster/cluster';
 import { whyTooLarge } from '../input/formats/count-limits';
-import { overlayProblem } from './kustomize/doubts';
-import { renderingAt } from './kustomize/rendered-files';
+import { overlayProblemOf } from './kustomize/doubts';
 import { blockingUnreadFile } from './record/record';
 import { templateRefusal } from './unfilled';
 import type { Workspace } from './workspace';
@@ -16,7 +15,7 @@ const noStores = tr(
  * read, it was imported from output without stores, it is still a template, or one of its counts is above a limit.
  */
 export function unanswerable(cluster: Cluster, workspace: Workspace): Message | undefined {
-  const unbuilt = overlayProblem(renderingAt(cluster.path, workspace.files)?.overlay, workspace);
+  const unbuilt = overlayProblemOf(cluster, workspace);
   if (unbuilt !== undefined) return unbuilt;
   const unreadFile = blockingUnreadFile(cluster, workspace);
   if (unreadFile !== undefined) return unreadFile.reason;

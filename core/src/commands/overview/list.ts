@@ -20,10 +20,9 @@ import {
 } from '../../workspace/choose-cluster';
 import type { InputFile } from '../../workspace/files';
 import { withoutLaterStates } from '../../workspace/joining';
-import { failedOverlays, overlayProblem } from '../../workspace/kustomize/doubts';
+import { failedOverlays, overlayProblemOf } from '../../workspace/kustomize/doubts';
 import { withoutBases } from '../../workspace/kustomize/lineage';
 import { renamedClusterOf } from '../../workspace/kustomize/renamed-cluster';
-import { renderingAt } from '../../workspace/kustomize/rendered-files';
 import { planPath } from '../../workspace/plans';
 import { lostTopology, unreadFindings } from '../../workspace/record/findings';
 import { hiddenTopology } from '../../workspace/record/strays';
@@ -117,7 +116,7 @@ function deployedClusters(analysis: Analysis): Found[] {
     if (fragment && clusters.some((groups) => renamedClusterOf(groups, clusters) === cluster)) return [];
     const problem = fragment
       ? fragmentProblem(cluster, analysis)
-      : (overlayProblem(renderingAt(path, analysis.files)?.overlay, analysis) ??
+      : (overlayProblemOf(cluster, analysis) ??
         syntaxRefusal(filesOf(cluster).flatMap((own) => filesByPath.get(own) ?? [])));
     return [{ cluster, problem, path: writtenPath(path) }];
   });

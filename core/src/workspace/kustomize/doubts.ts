@@ -192,7 +192,7 @@ export function overlayNotes(cluster: Cluster, workspace: Workspace): Message[] 
 }
 
 /** Returns why an overlay gives no answer: Kustomize would fail, or all its manifests come from elsewhere. */
-export function overlayProblem(overlay: BuiltOverlay | undefined, workspace: Workspace): Message | undefined {
+function overlayProblem(overlay: BuiltOverlay | undefined, workspace: Workspace): Message | undefined {
   if (overlay === undefined) return undefined;
   const [error] = errorsOf(overlay.built);
   if (error) return failureAt(error, workspace);

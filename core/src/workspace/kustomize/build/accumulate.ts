@@ -27,7 +27,7 @@ import { addMetadata, addToNames, setNamespace } from './transformers';
 import type { FileTree, Layer } from './types';
 
 /** The most that one build may have. A kustomization counts each time that it is included. */
-export const buildLimits = { kustomizations: 1000, objects: 10_000, depth: 100 } as const;
+const buildLimits = { kustomizations: 1000, objects: 10_000, depth: 100 } as const;
 
 /** The kustomizations that are being built, the outermost first. */
 type Stack = readonly Layer[];
