@@ -8,6 +8,7 @@ import { message, type Template, tr } from '../base/messages/message';
 import { writtenPath } from '../base/text/rendered-path';
 import type { Place } from '../base/text/tree/node';
 import { absolute } from '../base/text/tree/place';
+import { firstToken } from '../base/text/tree/walk';
 import { build } from '../workspace/kustomize/build/build';
 import { writtenPlaces } from '../workspace/kustomize/rendered-files';
 import { folderOf, sameFolder } from '../workspace/paths';
@@ -23,7 +24,16 @@ export function layerFindings({ layering, files, clusters, plans }: Workspace): 
   const ofLayers = layering.layers.flatMap((layer) => {
     const { findings } = build(layer, layering.tree);
     const manifest = files.find(({ rendering }) => rendering?.overlay.layer === layer)?.path;
-    return manifest === undefined ? findings : findings.map((one) => ({ ...one, manifest }));
+    if (manifest !== undefined) return findings.map((one) => ({ ...one, manifest }));
+    // Nothing was rendered, so an error in a base that was not requested is shown in the overlay itself.
+    const at = layer.root && firstToken(layer.root);
+    const isHidden = ({ severity, at: { block } }: Finding) =>
+      severity === 'error' &&
+      block.path !== layer.path &&
+      files.some((file) => file.companion && file.path === block.path);
+    return findings.map((one) =>
+      at && isHidden(one) ? { ...one, at, related: [{ at: one.at, message: one.message }], fixes: [] } : one,
+    );
   });
   const ofPlans = clusters.flatMap((cluster) => {
     const path = borrowedPlanPath({ cluster, plan: plans.get(cluster) });

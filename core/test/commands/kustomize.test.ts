@@ -163,6 +163,17 @@ describe('a Kustomize overlay', () => {
     assert.equal(rows.ok && rows.result.clusters[0]?.outcome.status, 'unknown');
   });
 
+  for (const [fault, broken] of [
+    ['is binary', { ...base, 'base/db.yaml': '\0\x01\0' }],
+    ['lacks its manifest', { 'base/kustomization.yaml': 'resources: [db.yaml]' }],
+  ] as const)
+    it(`has an error if its base ${fault}`, () => {
+      const found = findingsOf({ ...broken, ...overlay(inline('kind: TidbCluster')) }, 'prod/');
+      assert.ok(
+        found.some(({ place, severity }) => place === 'prod/kustomization.yaml:1' && severity === 'error'),
+      );
+    });
+
   it('has the policies of its base', () => {
     const sql =
       'CREATE PLACEMENT POLICY p CONSTRAINTS="[+disk=ssd]";\nALTER DATABASE a PLACEMENT POLICY=p;\n';
