@@ -12,3 +12,11 @@ export interface WaveStepDraft {
   readonly nodes?: readonly string[];
   readonly isVital?: true;
 }
+
+/** A setting that the work changes for its duration. */
+export interface Precaution {
+  readonly take: (access: ClusterAccess) => WaveStepDraft;
+  /** Returns the commands that fail unless the setting is in force. Each wave runs them before it stops anything. */
+  readonly expect: (access: ClusterAccess) => string[];
+  readonly undo: (access: ClusterAccess) => WaveStepDraft;
+}
