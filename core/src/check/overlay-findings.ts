@@ -8,7 +8,6 @@ import { message, type Template, tr } from '../base/messages/message';
 import { writtenPath } from '../base/text/rendered-path';
 import type { Place } from '../base/text/tree/node';
 import { absolute } from '../base/text/tree/place';
-import { firstToken } from '../base/text/tree/walk';
 import { build } from '../workspace/kustomize/build/build';
 import { writtenPlaces } from '../workspace/kustomize/rendered-files';
 import { folderOf, sameFolder } from '../workspace/paths';
@@ -23,17 +22,9 @@ export function layerFindings({ layering, files, clusters, plans }: Workspace): 
   if (layering === undefined) return [];
   const ofLayers = layering.layers.flatMap((layer) => {
     const { findings } = build(layer, layering.tree);
-    const manifest = files.find(({ rendering }) => rendering?.overlay.layer === layer)?.path;
-    if (manifest !== undefined) return findings.map((one) => ({ ...one, manifest }));
-    // Nothing was rendered, so an error in a base that was not requested is shown in the overlay itself.
-    const at = layer.root && firstToken(layer.root);
-    const isHidden = ({ severity, at: { block } }: Finding) =>
-      severity === 'error' &&
-      block.path !== layer.path &&
-      files.some((file) => file.companion && file.path === block.path);
-    return findings.map((one) =>
-      at && isHidden(one) ? { ...one, at, related: [{ at: one.at, message: one.message }], fixes: [] } : one,
-    );
+    // An overlay that renders nothing has no manifest, but its errors must still be reported with it.
+    const manifest = files.find(({ rendering }) => rendering?.overlay.layer === layer)?.path ?? layer.path;
+    return findings.map((one) => ({ ...one, manifest }));
   });
   const ofPlans = clusters.flatMap((cluster) => {
     const path = borrowedPlanPath({ cluster, plan: plans.get(cluster) });
@@ -79,7 +70,8 @@ export function inWrittenFiles(
     const isOfText =
       /^(?:yaml|json|regionwise|kustomize)\//.test(finding.code) || finding.replaces !== undefined;
     const isDropped = isBase && !isForBase && !isOfText && overlaysAbove(path).length > 0;
-    const of = isDropped ? 'base' : rendering ? 'overlay' : 'plain';
+    const isOfLayer = finding.manifest !== undefined && finding.code.startsWith('kustomize/');
+    const of = isDropped ? 'base' : rendering || isOfLayer ? 'overlay' : 'plain';
     return written(finding, byPath, files).map((one) => ({ finding: one, manifest, of }));
   });
   const codesOfOverlays = new Set(

@@ -37,14 +37,13 @@ export { ignoredValues } from './record/plan-values';
 export { blockingUnreadFile, unreadFiles } from './record/record';
 export { type Renaming, renamingOf } from './rename/rename';
 export { nearestSetting, type SettingsByPath, settingsAmong } from './settings';
-export type { FileView, NeighbourFile } from './tree/file-view';
+export { type FileView, type NeighbourFile, referencesIn } from './tree/file-view';
 export { mayBeNeighbour } from './tree/found-files';
 export {
   candidatesFor,
   layeredCandidates,
   namedTopologies,
   neighbourhoodOf,
-  referencesIn,
   toReadWith,
   withNeighbours,
 } from './tree/neighbourhood';

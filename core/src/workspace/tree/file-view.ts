@@ -16,6 +16,11 @@ export interface References {
   readonly scenario?: Scenario | undefined;
 }
 
+/** Returns the references of a file that is parsed already. */
+export function referencesIn(file: ReadFile | undefined): References | undefined {
+  return file && { directives: file.parsed.directives, scenario: file.read.scenario };
+}
+
 /** What the caller has loaded so far. `F` is its way to address a file, which need not exist. */
 export interface FileView<F extends Located> {
   /** Returns the file that `from` calls `name`, or undefined if there can be none. */

@@ -4,7 +4,7 @@ import type { InputFile } from '../files';
 import { isWorthReading } from '../neighbours';
 import { commonFolder, resolvePath } from '../paths';
 import { type AnalysedFile, analyseFile } from '../workspace';
-import type { FileView, Located } from './file-view';
+import { type FileView, type Located, referencesIn } from './file-view';
 import { namesAmong } from './subfolders';
 
 /**
@@ -33,10 +33,7 @@ export function memoryView(
       const folder = commonFolder([path]);
       return cached(listings, folder, () => namesAmong(paths, folder));
     },
-    referencesOf(located) {
-      const file = analysed(located);
-      return file && { directives: file.parsed.directives, scenario: file.read.scenario };
-    },
+    referencesOf: (located) => referencesIn(analysed(located)),
     analysed,
     loaded: ({ path }) => loaded.get(path),
   };

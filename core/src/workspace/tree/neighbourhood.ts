@@ -33,7 +33,7 @@ import {
 } from '../neighbours';
 import { commonFolder, isSameName, resolvePath, sameFolder } from '../paths';
 import { planPath } from '../plans';
-import type { CandidateFile, FileView, Located, NeighbourFile, References } from './file-view';
+import type { CandidateFile, FileView, Located, NeighbourFile } from './file-view';
 import { foundFiles, mayBeRead } from './found-files';
 import { mayMatter } from './harmless-names';
 import { type LayerFiles, layerFilesOf } from './layer-files';
@@ -331,11 +331,6 @@ function relatedTo<F extends Located>(from: F, candidates: readonly F[], view: F
     ...(readsLists ? siblings.filter(({ parsed }) => isList(parsed)) : []),
     ...below.filter((file) => isPlacement(file) && isOwn(file)),
   ];
-}
-
-/** Returns the references of a file that is parsed already. */
-export function referencesIn(file: ReadFile | undefined): References | undefined {
-  return file && { directives: file.parsed.directives, scenario: file.read.scenario };
 }
 
 /**
