@@ -213,6 +213,8 @@ export interface KubernetesIdentity {
   readonly monitors?: readonly MapNode[];
   /** The StorageClasses in the folder of the cluster's manifest. */
   readonly storageClasses?: readonly MapNode[];
+  /** The PodDisruptionBudgets among the cluster's files, whichever Pods they cover. */
+  readonly budgets?: readonly MapNode[];
   /** The Pods of the cluster's TidbMonitors. They are not nodes of the cluster, and only sizing counts them. */
   readonly prometheus?: readonly MonitorPods[];
 }
