@@ -7,6 +7,7 @@ import type { Role } from '../../base/facts/roles';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import type { SshLogin } from '../../input/cluster/cluster';
 import type { Description } from '../../model/description/describe';
+import type { GitOpsOwner } from '../../model/difference/gitops-owner';
 import type { KubernetesObjects } from '../../model/difference/kubectl-objects';
 import type { MasterKey } from './encryption/master-key';
 import { chained } from './shell';
@@ -20,6 +21,10 @@ export interface ClusterAccess {
   /** The name of the cluster in TiUP or Kubernetes. */
   readonly cluster: string;
   readonly namespace?: string;
+  /** The label `app.kubernetes.io/instance` of the Pods of the TidbCluster `cluster`, if it is not that name. */
+  readonly instanceLabel?: string;
+  /** Set if Flux or Argo CD manages the cluster's objects. */
+  readonly owner?: GitOpsOwner;
   /** The namespace of each Pod that is outside `namespace`, by the Pod's id. */
   readonly podNamespaces?: ReadonlyMap<string, string>;
   /** The shell variable that holds kubectl's context. Absent if all objects are in one Kubernetes cluster. */
@@ -31,6 +36,8 @@ export interface ClusterAccess {
   readonly version: string;
   /** A PD member that is up, as `ADDR:PORT`. On Kubernetes it is the id of the member's Pod. */
   readonly pdAddress?: string;
+  /** The port on which PD listens in its Pod, if it is not the usual one. */
+  readonly pdPort?: number;
   readonly tidbAddress?: string;
   /** True if the components accept only TLS with a client certificate. */
   readonly hasTls?: boolean;

@@ -3,6 +3,7 @@
 import { message, type Template, tr } from '../../base/messages/message';
 import type { Json } from '../../base/text/json/value';
 import { asObject, type JsonObject, valueAt } from '../../base/text/json/value';
+import { componentKey, groupKeys, instanceKey } from '../../input/formats/operator/pod-labels';
 import { components } from '../../input/schemas/operator/tidb-cluster';
 import {
   inversePatch,
@@ -11,6 +12,7 @@ import {
   objectKey,
   withValueAt,
 } from '../../model/difference/kubectl-objects';
+import { manifestsOf } from '../../model/difference/manifests';
 import { type Action, type ActionResult, type ClusterAccess, type ClusterState, withEntry } from './action';
 import { checkEncryptedStart, noWayBack, rollbackStateWithKeys } from './encryption/starts';
 import { accessForObject, accessForPod, commandsByNamespace, podWord, scopeFlags } from './pods';
@@ -21,6 +23,9 @@ const messages = {
   missing: tr('Kubernetes has no {object}.'),
   exists: tr('Kubernetes has {object} already.'),
   hasPods: tr('{object} still has Pods, which must be scaled in first.'),
+  sharedLabel: tr(
+    '{object} and {other} have the same label app.kubernetes.io/instance, so a command would delete the volume claims of both.',
+  ),
   claims: tr('The volume claims of {name} are deleted, with the data on them.'),
 };
 
@@ -158,10 +163,19 @@ export function scalePods({ object, path }: PodWorkload, replicas: number): Acti
  * Returns the set of Pods of a role without reading a manifest. The name of a group of TiDB Operator v2 is left
  * empty, so that commands show a shell variable.
  */
-export function workloadOf({ cluster, operator }: ClusterAccess, role: string): PodWorkload {
-  return operator === 'v2'
+export function workloadOf(access: ClusterAccess, role: string): PodWorkload {
+  return access.operator === 'v2'
     ? { object: { kind: `${role}group`, name: '' }, path: [] }
-    : { object: { kind: 'tidbcluster', name: cluster }, path: [role] };
+    : { object: clusterObjectOf(access), path: [role] };
+}
+
+/** Returns the TidbCluster, or the Cluster of TiDB Operator v2, without reading a manifest. */
+export function clusterObjectOf({ cluster, operator, instanceLabel }: ClusterAccess): ObjectName {
+  return {
+    kind: operator === 'v2' ? 'cluster' : 'tidbcluster',
+    name: cluster,
+    ...(instanceLabel && { instanceLabel }),
+  };
 }
 
 /** Returns a command that sets the number of Pods to `${REPLICAS}`. */
@@ -229,21 +243,36 @@ function workloadAction({ object }: PodWorkload, command: (access: ClusterAccess
 function restartPods(pods: PodWorkload): Action {
   const metadataPath = pods.path.length > 0 ? pods.path : ['template', 'metadata'];
   const patch = flowPatch([...metadataPath, 'annotations', restartAnnotation], "'$(date +%FT%T)'");
-  return workloadAction(pods, (access) =>
-    objectCommand(access, 'patch', pods.object, ` --type merge -p ${patch}`),
-  );
+  // If Flux removed the annotation, the Pods would restart a second time.
+  return workloadAction(pods, (access) => lastingPatch(access, pods.object, patch));
+}
+
+/**
+ * Returns a command for a merge patch that is not meant for Git. `patch` is a shell word. A Kustomization of Flux
+ * removes the fields that kubectl has added, unless they have this field manager. A HelmRelease and Argo CD compare only
+ * the fields that Git states. Source: docs/spec/v1/kustomizations.md of fluxcd/kustomize-controller.
+ */
+export function lastingPatch(access: ClusterAccess, object: ObjectName, patch: string): string {
+  const { owner } = accessForObject(access, object);
+  const manager = owner?.kind === 'Kustomization' ? ' --field-manager=flux-client-side-apply' : '';
+  return objectCommand(access, 'patch', object, `${manager} --type merge -p ${patch}`);
 }
 
 /**
  * Returns the label selector of the Pods and their volume claims. Sources: TiDB Operator's pkg/apis/label (v1) and
  * api/core/v1alpha1 (v2).
  */
-export function selector({ object: { kind, name }, path: [component] }: PodWorkload): string {
-  return shellWord(
-    component === undefined
-      ? `pingcap.com/group=${name},pingcap.com/component=${kind.replace(/group$/, '')}`
-      : `app.kubernetes.io/instance=${name},app.kubernetes.io/component=${component}`,
-  );
+export function selector({ object, path: [component] }: PodWorkload): string {
+  return component === undefined
+    ? shellWord(
+        `${groupKeys.group}=${object.name},${groupKeys.component}=${object.kind.replace(/group$/, '')}`,
+      )
+    : `${clusterSelector(object)},${componentKey}=${shellWord(component)}`;
+}
+
+/** Returns the label selector of all Pods of a TidbCluster, or of a Cluster of TiDB Operator v2. */
+export function clusterSelector({ kind, name, instanceLabel = name }: ObjectName): string {
+  return `${kind === 'cluster' ? groupKeys.cluster : instanceKey}=${wordOrVariable('CLUSTER', instanceLabel)}`;
 }
 
 /** Returns an action that waits for the last Pod's deletion. The timeout is a week, since Regions must move first. */
@@ -267,8 +296,26 @@ export function deleteStatefulSet(pods: PodWorkload, podsAre: 'gone' | 'kept'): 
 
 /** Returns an action that deletes the volume claims that Pods have left behind. */
 export function deleteClaims(pods: PodWorkload): Action {
+  const action = workloadAction(pods, (access) => kubectl(access, 'delete', `pvc -l ${selector(pods)}`));
   return {
-    ...workloadAction(pods, (access) => kubectl(access, 'delete', `pvc -l ${selector(pods)}`)),
+    ...action,
+    apply: (state) => {
+      const other = manifestsOf(state.described.source.cluster).find(
+        (object) =>
+          objectKey(object) !== objectKey(pods.object) &&
+          object.namespace === pods.object.namespace &&
+          object.sets.some(({ name }) => name === `spec.${pods.path[0]}`) &&
+          clusterSelector(object) === clusterSelector(pods.object),
+      );
+      return other === undefined
+        ? action.apply(state)
+        : {
+            refusal: message(messages.sharedLabel, {
+              object: objectKey(pods.object),
+              other: objectKey(other),
+            }),
+          };
+    },
     undo: () => ({
       destroys: message(messages.claims, { name: statefulSetName(pods) }),
       dataOf: statefulSetName(pods),

@@ -14,8 +14,11 @@ export function tlsFlags({ platform, cluster, hasTls }: ClusterAccess): string {
   return ` --cacert ${folder}/ca.crt --cert ${folder}/client.crt --key ${folder}/client.pem`;
 }
 
-export function pdUrl({ platform, pdAddress = '', hasTls }: ClusterAccess): string {
-  return `${hasTls ? 'https' : 'http'}://${platform === 'kubernetes' ? '127.0.0.1:2379' : wordOrVariable('PD', hostPort(pdAddress))}`;
+/** The port that pd-ctl assumes. Only a PDGroup of TiDB Operator 2 can give a Pod another one. */
+export const usualPdPort = 2379;
+
+export function pdUrl({ platform, pdAddress = '', pdPort = usualPdPort, hasTls }: ClusterAccess): string {
+  return `${hasTls ? 'https' : 'http'}://${platform === 'kubernetes' ? `127.0.0.1:${pdPort}` : wordOrVariable('PD', hostPort(pdAddress))}`;
 }
 
 /** Returns the prefix that runs a command inside PD's Pod. `flags` are for `kubectl exec`. */
@@ -32,7 +35,7 @@ export function pdCtlOf(access: ClusterAccess): (command: string) => string {
   const connectionFlags = ` -u ${pdUrl(access)}${tlsFlags(access)}`;
   const program =
     access.platform === 'kubernetes'
-      ? `${execInPdPod(access)} /pd-ctl${access.hasTls ? connectionFlags : ''}`
+      ? `${execInPdPod(access)} /pd-ctl${access.hasTls || access.pdPort ? connectionFlags : ''}`
       : `tiup ctl:${wordOrVariable('VERSION', access.version)} pd${connectionFlags}`;
   return (command) => `${program} ${command}`;
 }

@@ -13,6 +13,7 @@ import { type Check, type Trouble, trouble, verdictOf } from '../../model/result
 import { assumedFacts, roomAssumptions, scaleInAssumptions } from '../conditions/assumptions';
 import { writeRefusalOf } from '../conditions/full-disks';
 import { unclassifiedKeys } from './classes/refusals';
+import { commitRemarks } from './commits';
 import type { DeadlineNews } from './deadline/search';
 import type { Gain } from './gain/gain';
 import { gainRemarks } from './gain/remarks';
@@ -54,11 +55,12 @@ type Verdict = Unrendered<Pick<ChangeResult, 'outcome' | 'statements'>>;
 
 /** Returns the verdict of a change, with a remark for each condition that does not hold. `length` is its steps and their time. */
 export function changeVerdict(
-  { refusals, risks, steps: drafts, difference, sides, described }: Runbook,
+  runbook: Runbook,
   steps: readonly Unrendered<ChangeStep>[],
   length: Message,
   { gain, deadline }: { gain?: Gain | undefined; deadline?: DeadlineNews | undefined } = {},
 ): Verdict {
+  const { refusals, risks, steps: drafts, difference, sides, described } = runbook;
   const today = sides.today.described;
   // The condition `order` means that there is a safe order of steps.
   const [refused] = refusals;
@@ -198,7 +200,12 @@ export function changeVerdict(
   const ordered = isGainFirst ? [...gains, ...remarks] : [...remarks, ...gains];
   return {
     outcome: verdictOf(conditions, [headline]),
-    statements: [...ordered, ...(remarks.length > 0 ? [] : [allWell]), ...ofDeadline],
+    statements: [
+      ...ordered,
+      ...(remarks.length > 0 ? [] : [allWell]),
+      ...ofDeadline,
+      ...commitRemarks(runbook),
+    ],
   };
 }
 

@@ -19,6 +19,7 @@ import { withOutageFirst } from '../judge/outage-first';
 import { outageNow } from '../judge/outage-now';
 import { simulationAssumptionsOf } from '../simulate/assumptions';
 import { runningScript } from '../simulate/simulate';
+import { commitOfStep } from './commits';
 import { type Attempt, meetingDeadline } from './deadline/search';
 import { differenceLines } from './difference/lines';
 import { phrasesOf } from './difference/phrases';
@@ -153,12 +154,13 @@ function resultOf(
       ).values(),
     ];
   };
-  const steps = (ok ? runbook.steps : []).map((draft, index) =>
-    withRollback(
-      { n: index + 1, ...stepResult(draft, ending, isOffline), lines: linesOf(draft.at) },
+  const steps = (ok ? runbook.steps : []).map((draft, index) => {
+    const step = { ...draft, before: [...(draft.before ?? []), ...commitOfStep(runbook, index)] };
+    return withRollback(
+      { n: index + 1, ...stepResult(step, ending, isOffline), lines: linesOf(draft.at) },
       runbook,
-    ),
-  );
+    );
+  });
   const { rollback, noRollback } = ok ? rollbackResult(runbook) : { rollback: [], noRollback: [] };
   // Shell lines that several steps need move into `setup`. `commands` has the remaining lines: first those of each
   // step, then those of each rollback.

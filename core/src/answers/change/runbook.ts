@@ -17,7 +17,7 @@ import type { Instance } from '../../input/cluster/cluster';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import { withNodesOf } from '../../model/description/with-stores';
-import type { Difference } from '../../model/difference/difference';
+import { type Difference, ownerOf } from '../../model/difference/difference';
 import type { Operation, Script } from '../../simulator/simulation/script/script';
 import type { Action, ActionDamage, ClusterAccess, ClusterState, Command } from '../actions/action';
 import { mysqlAsWritten } from '../actions/mysql';
@@ -155,7 +155,8 @@ export class Runbook {
   private readonly scriptStart: Pick<Script, 'start' | 'described'>;
   /** The nodes that are in the cluster after the steps so far. */
   private presentNodes: Set<Node>;
-  private readonly contexts: Pick<ClusterAccess, 'context' | 'contexts'>;
+  /** What the commands take from the manifests of both sides. */
+  private readonly ofBothSides: Pick<ClusterAccess, 'context' | 'contexts' | 'owner'>;
 
   constructor(
     readonly sides: Sides,
@@ -174,7 +175,8 @@ export class Runbook {
     this.state = this.start;
     this.scriptStart = { start, described: this.described };
     this.presentNodes = new Set(start.nodes);
-    this.contexts = contextsOf(difference);
+    const owner = ownerOf(difference);
+    this.ofBothSides = { ...contextsOf(difference), ...(owner && { owner }) };
     this.deployer = start.isKubernetes
       ? kubectlDeployer(this.commandTarget, difference, () => this.state)
       : tiupDeployer(this.commandTarget, difference, () => this.state);
@@ -211,7 +213,7 @@ export class Runbook {
     // TiUP's own copy of the topology has no comments, so the login is often only in the wanted file.
     return {
       ...target,
-      ...this.contexts,
+      ...this.ofBothSides,
       sshLogin: this.difference.after.sshLogin ?? this.difference.before.sshLogin,
     };
   }

@@ -285,6 +285,8 @@ export interface Cluster extends ClusterVariables {
   readonly isPatch?: true;
   /** Set if an overlay renders the cluster. Its `path` is then that of a file which exists only in memory. */
   readonly overlay?: ClusterOverlay;
+  /** The object of Flux or Argo CD among the files that deploys the cluster's manifests. */
+  readonly deployedBy?: MapNode;
   /** True if the cluster reaches Kubernetes only through overlays. */
   readonly isBase?: true;
   /** The sections that are missing for a whole cluster. Applies to fragments, and to files that list only stores. */

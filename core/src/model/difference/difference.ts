@@ -4,8 +4,9 @@ import { groupBy } from '../../base/collections/maps';
 import { isTombstone } from '../../input/cluster/as-running';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { sameLabels } from '../../input/formats/pd/apply';
+import type { GitOpsOwner } from './gitops-owner';
 import { type HardwareChange, hardwareChanges } from './hardware';
-import { type ManifestChange, manifestChanges } from './manifests';
+import { type ManifestChange, manifestChanges, manifestsOf } from './manifests';
 import { type PlacementChanges, placementChanges } from './placement';
 import { s3LocationMove } from './s3-location';
 import { type InstancePair, type SettingChange, settingChanges } from './settings';
@@ -160,4 +161,9 @@ function clashingPairs(
       : [...unpairedOld].find((one) => clashes(deployedAs(before, one), deployedAs(after, now)));
     return was !== undefined && unpairedOld.delete(was) ? [[was, now]] : [];
   });
+}
+
+/** Returns the owner that either side shows. Often only today's manifests are saved from Kubernetes, with its labels. */
+export function ownerOf({ before, after }: Difference): GitOpsOwner | undefined {
+  return [before, after].flatMap(manifestsOf).find(({ owner }) => owner)?.owner;
 }

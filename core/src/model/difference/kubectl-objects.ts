@@ -1,6 +1,7 @@
 /** Models the objects that the Kubernetes API server holds, and JSON merge patches of them (RFC 7386). */
 
 import { asObject, fieldOf, type Json, type JsonObject } from '../../base/text/json/value';
+import type { GitOpsOwner } from './gitops-owner';
 
 export interface ObjectName {
   /** The kind as kubectl accepts it, such as `tidbcluster` or `tikvgroup`. */
@@ -14,6 +15,10 @@ export interface ObjectName {
    * includes the namespace.
    */
   readonly isNamesake?: boolean;
+  /** The label `app.kubernetes.io/instance` of a TidbCluster's Pods and claims, if it is not the object's name. */
+  readonly instanceLabel?: string;
+  /** Set if Flux or Argo CD manages the object. */
+  readonly owner?: GitOpsOwner;
 }
 
 /**

@@ -5,6 +5,7 @@ import type { MapNode, Place, YamlNode } from '../../base/text/tree/node';
 import { asMap, find, mapAt, textAt } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
+import { instanceKey } from '../../input/formats/operator/pod-labels';
 import { claimsRequestedStorage } from '../../input/formats/operator/resources';
 import {
   changedLeaves,
@@ -13,6 +14,7 @@ import {
 } from '../../input/formats/operator/update/stored-object';
 import { type Hazard, hazardOf } from '../../input/schemas/changes/hazards';
 import { type OperatorClass, operatorClass } from '../../input/schemas/changes/operator-fields';
+import { gitOpsOwnerOf } from './gitops-owner';
 import { type KubernetesObjects, type ObjectName, objectKey } from './kubectl-objects';
 
 /** One Kubernetes object, with the sets of Pods that it defines. */
@@ -70,19 +72,25 @@ const monitorVolumes = /(?:^|\.)(?:persistent|storage\w*)$/;
  * Returns the Kubernetes objects of a cluster. An object gets `isNamesake` if an earlier object in another namespace
  * has the same kind and name.
  */
-export function manifestsOf({ root, parts = [], kubernetes }: Cluster): Manifest[] {
+export function manifestsOf({ root, parts = [], kubernetes, deployedBy }: Cluster): Manifest[] {
   if (kubernetes === undefined) return [];
   const { podSets, monitors = [] } = kubernetes;
   const roots = new Set([root, ...parts.map((part) => part.root)].flatMap((node) => asMap(node) ?? []));
   const manifests = [...roots, ...monitors].map((map): Manifest => {
     const metadata = mapAt(map, 'metadata');
     const namespace = textAt(metadata, 'namespace');
+    const [kind, name] = [(textAt(map, 'kind') ?? '').toLowerCase(), textAt(metadata, 'name') ?? ''];
+    const sets = podSets.filter(({ spec }) => spec === mapAt(map, 'spec'));
+    const instanceLabel = kind === 'tidbcluster' && sets[0]?.constraints.labels.get(instanceKey);
+    const owner = gitOpsOwnerOf(map, deployedBy);
     return {
-      kind: (textAt(map, 'kind') ?? '').toLowerCase(),
-      name: textAt(metadata, 'name') ?? '',
+      kind,
+      name,
       ...(namespace ? { namespace } : {}),
+      ...(instanceLabel && instanceLabel !== name && { instanceLabel }),
+      ...(owner && { owner }),
       root: map,
-      sets: podSets.filter(({ spec }) => spec === mapAt(map, 'spec')),
+      sets,
     };
   });
   return manifests.map((manifest) =>

@@ -12,8 +12,9 @@ import type { Cluster, DocumentKind } from '../../input/cluster/cluster';
 import { filesOf } from '../../input/cluster/described-in';
 import type { ReadFile } from '../files';
 import { folderOf, nameOf } from '../paths';
+import { build } from './build/build';
 import type { BuiltObject } from './build/types';
-import type { BuiltOverlay, Layering } from './overlays';
+import { type BuiltOverlay, fileOf, type Layering } from './overlays';
 import { originsOf } from './rendered/origins';
 import { printObjects } from './rendered/print';
 
@@ -84,15 +85,19 @@ function pathsFor({ layer, manifests, ownFiles }: BuiltOverlay, taken: Set<strin
   );
 }
 
-/** Tells each cluster whether it is an overlay's, a base, or only a part of an overlay. */
+/** Tells each cluster whether it is an overlay's, a base, or only a part of an overlay, and what deploys it. */
 export function withOverlayFacts(
-  cluster: Cluster,
-  { bases, parts }: Layering,
+  read: Cluster,
+  { bases, parts, layers, tree }: Layering,
   files: readonly MaybeRendered[],
 ): Cluster {
-  const paths = filesOf(cluster);
+  const paths = filesOf(read);
   const renderings = paths.flatMap((path) => renderingAt(path, files) ?? []);
   const [first] = renderings;
+  const isOwn = (object: BuiltObject) =>
+    first ? object.layers.includes(first.overlay.layer) : paths.includes(fileOf(object));
+  const deployer = layers.find((layer) => layer.delivery && build(layer, tree).objects.some(isOwn));
+  const cluster = deployer?.delivery ? { ...read, deployedBy: deployer.delivery.root } : read;
   if (first === undefined) {
     if (cluster.kubernetes && parts.has(cluster.path)) return { ...cluster, fragment: true, isPatch: true };
     return bases.has(cluster.path) ? { ...cluster, isBase: true } : cluster;

@@ -104,7 +104,7 @@ export function withInterimPods(
 
 /** Returns the manifest of the interim Pods. `original` is the object of their set, with the wanted scheduling. */
 export function interimManifest({ object, path, ids, move }: Interim, original: Json): JsonObject {
-  const { name } = move.object;
+  const { name, instanceLabel = name } = move.object;
   const ownSpec = valueAt(original, ['spec']);
   const otherKeys = [...components.map(({ key }) => key), 'pdms'].filter((key) => key !== path[0]);
   const clusterDomain = valueAt(ownSpec, ['clusterDomain']) ?? null;
@@ -119,17 +119,18 @@ export function interimManifest({ object, path, ids, move }: Interim, original: 
   );
   // Labels can choose the operator that manages an object, so they are kept.
   const metadata = mergePatch(valueAt(original, ['metadata']), { name: object.name, annotations: null });
-  return asObject(withOwnLabels({ ...asObject(original), metadata, spec }, name, object.name)) ?? {};
+  const copy = { ...asObject(original), metadata, spec };
+  return asObject(withOwnLabels(copy, [name, instanceLabel], object.name)) ?? {};
 }
 
 /** The labels whose value is the name of a TidbCluster or of a group. */
 const nameLabels: readonly unknown[] = ['app.kubernetes.io/instance', 'pingcap.com/group'];
 
 /** Renames an object in labels and selectors, so that the copy's Pods keep apart from each other as the original's do. */
-function withOwnLabels(json: Json, from: string, to: string, isName = false): Json {
+function withOwnLabels(json: Json, from: readonly Json[], to: string, isName = false): Json {
   if (Array.isArray(json)) return json.map((item) => withOwnLabels(item, from, to, isName));
   const object = asObject(json);
-  if (object === undefined) return isName && json === from ? to : json;
+  if (object === undefined) return isName && from.includes(json) ? to : json;
   return Object.fromEntries(
     Object.entries(object).map(([key, value]) => [
       key,

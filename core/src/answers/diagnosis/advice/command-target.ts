@@ -3,6 +3,8 @@
 import { absentNodes } from '../../../model/description/absent-nodes';
 import type { Description } from '../../../model/description/describe';
 import type { FailedDomain } from '../../../model/description/failures/failed-domain';
+import { manifestsOf } from '../../../model/difference/manifests';
+import { usualPdPort } from '../../actions/pd-ctl';
 import type { ClusterTrouble } from './trouble';
 
 /**
@@ -15,11 +17,14 @@ export type CommandTarget = Pick<
   | 'operator'
   | 'cluster'
   | 'namespace'
+  | 'instanceLabel'
+  | 'owner'
   | 'podNamespaces'
   | 'version'
   | 'hasTls'
   | 'sshLogin'
   | 'pdAddress'
+  | 'pdPort'
   | 'tidbAddress'
   | 'pdFailed'
 >;
@@ -41,12 +46,18 @@ export function commandTargetOf(described: Description, domains: readonly Failed
   );
   const podNamespaces = new Map(nodes.flatMap((node) => (node.namespace ? [[node.id, node.namespace]] : [])));
   const isOperatorV2 = kind === 'operator-v2';
+  const written = described.source.cluster;
+  const { instanceLabel, owner } = manifestsOf(written).find(({ name }) => name === deployedAs) ?? {};
+  const pdPort = isOperatorV2 && written.instances.find(({ role }) => role === 'pd')?.port?.value;
   return {
     platform: described.isKubernetes ? 'kubernetes' : 'tiup',
     ...(isOperatorV2 ? { operator: 'v2' } : {}),
     // `deployedAs` is the cluster's name in TiUP or Kubernetes, or empty if unknown.
     cluster: described.isKubernetes || deployedAs !== '' ? deployedAs : (tiupName.exec(path)?.[1] ?? ''),
     ...(namespace === undefined ? {} : { namespace }),
+    ...(instanceLabel && { instanceLabel }),
+    ...(owner && { owner }),
+    ...(pdPort && pdPort !== usualPdPort && { pdPort }),
     ...(podNamespaces.size === 0 ? {} : { podNamespaces }),
     hasTls: described.hasTls,
     sshLogin: described.demand.subject.cluster.sshLogin,

@@ -5,9 +5,10 @@ import type { Node } from '../../../model/description/nodes';
 import { holdsRegions } from '../../../model/description/stores';
 import { manifestsOf } from '../../../model/difference/manifests';
 import type { ClusterAccess, NamedNode } from '../../actions/action';
+import { clusterObjectOf, clusterSelector } from '../../actions/kubectl';
 import { namedInstance } from '../../actions/planned-stop/names';
 import { accessForObject, contextsOfManifests, scopeFlags } from '../../actions/pods';
-import { variableName, wordOrVariable } from '../../actions/shell';
+import { variableName } from '../../actions/shell';
 import { commandTargetOf } from '../../diagnosis/advice/command-target';
 import type { MaintenanceWork } from '../work';
 
@@ -38,13 +39,10 @@ export function reachOf({ described, down }: MaintenanceWork): CommandReach {
     podVariables: new Map(unnamed.map(({ id }) => [id, variableName(`pod ${id}`)])),
     down: [...down].map(named),
   };
-  const query = (access: ClusterAccess, name: string) =>
-    `${scopeFlags(access)} -l ${isV2 ? 'pingcap.com/cluster' : 'app.kubernetes.io/instance'}=${wordOrVariable('CLUSTER', name)}`;
   const tidbClusters = manifests.filter(({ kind }) => kind === 'tidbcluster');
-  const podQueries =
-    tidbClusters.length === 0
-      ? [query(base, base.cluster)]
-      : tidbClusters.map((object) => query(accessForObject(base, object), object.name));
+  const podQueries = (tidbClusters.length === 0 ? [clusterObjectOf(base)] : tidbClusters).map(
+    (object) => `${scopeFlags(accessForObject(base, object))} -l ${clusterSelector(object)}`,
+  );
   const anyMember = { ...base, podQueries };
   const through = remembered(
     (member: Node): ClusterAccess => ({ ...anyMember, pdAddress: named(member).id }),

@@ -8,6 +8,7 @@ import type { GroupKind } from '../../../schemas/operator/groups';
 import { withDirCapacities } from '../../tiflash-capacity';
 import { readLabels } from '../../tiup/labels';
 import { configTree } from '../config/config';
+import { integerAt } from '../decode';
 import { podNames } from '../pod/pod-names';
 import { podCount, podsOf } from '../pods';
 import { groupDisk, podResources, podThrottles } from '../resources';
@@ -26,7 +27,7 @@ export function readGroupPods(
     ...configs,
     role,
     section: sectionOf(group),
-    port,
+    port: (role === 'pd' && integerAt(mapAt(podSpec, 'server', 'ports', 'client'), 'port')) || port,
     labels: labelsOf(podSpec, role === 'tikv' ? configs.config : configs.learnerConfig, role),
     resources: withDirCapacities(
       role,
