@@ -16,7 +16,16 @@ export function largestFolders(access: ClusterAccess, id: string, dataDir: strin
   const du = (folder: string) => `du -xh -d 2 ${folder} | sort -h | tail`;
   if (access.platform !== 'kubernetes')
     return `sudo ${du(`"$(stat -c %m ${wordOrVariable('DATA_DIR', dataDir?.startsWith('/') ? dataDir : '')})"`)}`;
+  return inTikvPod(access, id, du('/var/lib/tikv'));
+}
+
+/** Returns the command that shows how full the file system finds the disk of a store. With TiUP it runs on the store's machine. */
+export function diskUsage(access: ClusterAccess, id: string): string {
+  return access.platform === 'kubernetes' ? inTikvPod(access, id, 'df -h /var/lib/tikv') : 'df -h';
+}
+
+function inTikvPod(access: ClusterAccess, id: string, command: string): string {
   // TiDB Operator v2 generates the suffix of a Pod's name.
   const pod = access.operator === 'v2' ? wordOrVariable('POD', '') : podWord(access, id);
-  return kubectl(accessForPod(access, id), 'exec', `${pod} -c tikv -- ${du('/var/lib/tikv')}`);
+  return kubectl(accessForPod(access, id), 'exec', `${pod} -c tikv -- ${command}`);
 }
