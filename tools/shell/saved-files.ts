@@ -199,7 +199,7 @@ describe('printed commands that save files', function () {
 
       it('gives commands and checks in the JSON that each run alone', () => {
         for (const { file, command, check } of dumps) {
-          const code = /^(?:nodes|describe)/.test(file) ? 0 : 1;
+          const code = /^(?:nodes|pdb|describe)/.test(file) ? 0 : 1;
           const statuses = (body: string) =>
             [command, check].map((one) => Number(alone(shell, one, body).status !== 0));
           assert.deepEqual(statuses(failures['prints an error']), [code, code], file);

@@ -5,6 +5,7 @@ import { hasPrometheusOf } from '../input/formats/operator/monitors';
 import { setsConfiguredBy } from '../input/formats/operator/tidb-cluster';
 import { storageClassesIn } from '../input/formats/operator/volume-kind';
 import { earlierListsOf } from './growth/saved-history';
+import { budgetPathsOf } from './kubectl/budgets';
 import { kubectlFilesOf } from './kubectl/choose';
 import { renderingAt } from './kustomize/rendered-files';
 import { folderOf, resolvePath, sameFolder } from './paths';
@@ -37,17 +38,20 @@ export function overlaySources({ path }: Cluster, { files }: Pick<Workspace, 'fi
   return renderingAt(path, files)?.overlay.sources ?? [];
 }
 
-/** Returns the manifests without a cluster that add to its description: its TidbMonitor, StorageClasses and ConfigMaps. */
-export function supportingFiles(cluster: Cluster, { files }: Workspace): AnalysedFile[] {
+/** Returns the manifests without a cluster that add to its description: its TidbMonitor, StorageClasses, budgets and ConfigMaps. */
+export function supportingFiles(cluster: Cluster, workspace: Workspace): AnalysedFile[] {
   if (cluster.kubernetes === undefined) return [];
+  const { files } = workspace;
   const scopeOf = scopesOf(files);
+  const budgetPaths = budgetPathsOf(cluster, workspace);
   return files.filter(
     ({ path, parsed, read }) =>
       read.clusters.length === 0 &&
-      scopeOf(path) === scopeOf(cluster.path) &&
-      overlayKeyOf(path) === overlayKeyOf(cluster.path) &&
-      (hasPrometheusOf(cluster, parsed) ||
-        (sameFolder(path, cluster.path) &&
-          (storageClassesIn(parsed).length > 0 || setsConfiguredBy(cluster, parsed).length > 0))),
+      (budgetPaths.includes(path) ||
+        (scopeOf(path) === scopeOf(cluster.path) &&
+          overlayKeyOf(path) === overlayKeyOf(cluster.path) &&
+          (hasPrometheusOf(cluster, parsed) ||
+            (sameFolder(path, cluster.path) &&
+              (storageClassesIn(parsed).length > 0 || setsConfiguredBy(cluster, parsed).length > 0))))),
   );
 }

@@ -12,6 +12,7 @@ import type { Directive } from '../base/text/tree/node';
 import type { Cluster } from '../input/cluster/cluster';
 import { deliveriesIn } from '../input/formats/gitops';
 import { hasPrometheusOf } from '../input/formats/operator/monitors';
+import { budgetFileOf, namesBudget } from '../input/formats/operator/pod/budgets';
 import { setsConfiguredBy } from '../input/formats/operator/tidb-cluster';
 import { storageClassesIn } from '../input/formats/operator/volume-kind';
 import type { Scenario } from '../input/formats/scenario/scenario';
@@ -52,6 +53,7 @@ const dumpNames = [
   'grant-leader',
   'describe-balance-leader',
   'describe-balance-region',
+  'pdb',
 ]
   .map((name) => `${name}.json`)
   .concat(kubectlFileNames)
@@ -176,6 +178,7 @@ export function isWorthReading(name: string, text: string): boolean {
 
 /** Returns false for a file that has nothing to do with TiDB, without parsing it. */
 export function mayConcernCluster(path: string, text: string): boolean {
+  if (namesBudget(text)) return true;
   if (isPlacementName(path)) return mayBeOurs(path, text);
   const mayConfigureServer = text.includes('config-file') && /-(?:pd|tikv|tidb)\b/.test(text);
   return (
@@ -189,7 +192,7 @@ export function mayConcernCluster(path: string, text: string): boolean {
 /**
  * Returns the other files of the folder that concern the cluster of `mainFile`, judging by their content:
  * - the cluster's other manifests, its TidbMonitor and ConfigMaps, and the base of a scale-out file;
- * - the plans of those files, StorageClasses, and the objects of Flux and Argo CD;
+ * - the plans of those files, StorageClasses, PodDisruptionBudgets, and the objects of Flux and Argo CD;
  * - the cluster's rules and policies;
  * - the scale-out files for machines that those plans list, or all of them if `mainFile` has rules or policies.
  */
@@ -205,7 +208,9 @@ export function relatedByContent<F extends ReadFile>(mainFile: ReadFile, others:
     (file) =>
       [clusterFiles, placementFiles, scaleOutFiles].some((files) => files.includes(file)) ||
       planPaths.has(file.parsed.path.toLowerCase()) ||
-      ((deliveriesIn(file.parsed).length > 0 || storageClassesIn(file.parsed).length > 0) &&
+      ((deliveriesIn(file.parsed).length > 0 ||
+        storageClassesIn(file.parsed).length > 0 ||
+        budgetFileOf(file.parsed)) &&
         mainFile.read.clusters.some(({ kubernetes }) => kubernetes)),
   );
 }

@@ -9,6 +9,7 @@ import type { Day } from '../base/units/day';
 import type { Cluster } from '../input/cluster/cluster';
 import { withoutForeignLimits } from '../input/formats/operator/detect';
 import { withPrometheus } from '../input/formats/operator/monitors';
+import { namesBudget } from '../input/formats/operator/pod/budgets';
 import { storageClassesIn, withStorageClasses } from '../input/formats/operator/volume-kind';
 import { type Dump, readDump } from '../input/formats/pd/dump';
 import { detectRules } from '../input/formats/pd/rules/detect';
@@ -19,10 +20,12 @@ import type { Plan } from '../input/formats/plan/plan';
 import { type ReadResult, readParsed } from '../input/formats/read';
 import { historyPath } from '../input/import/history/history';
 import { isKubectlOutput } from '../input/import/kubectl/detect';
+import { isBudgetName } from '../input/import/kubectl/file-names';
 import type { Governed, InputFile, Pasted, ReadFile } from './files';
 import { withSavedGrowth } from './growth/apply';
 import { joinClusters } from './join';
 import { withKubectlOutput } from './kubectl/apply';
+import { withBudgets } from './kubectl/budgets';
 import { kubectlFilesOf } from './kubectl/choose';
 import { type KubectlOutput, kubectlOutputOf } from './kubectl/output';
 import { kubernetesUpdates } from './kubernetes-updates';
@@ -160,11 +163,14 @@ function readInput(file: InputFile, previous?: AnalysedFile): AnalysedFile {
   if (file.foundAs === 'output' || (file.foundAs !== undefined && !mayBelong(file.path)))
     return previous?.parsed.text === file.text ? previous : unparsedFile(file.path, file.text);
   if (previous?.kubectl !== undefined && previous.parsed.text === file.text) return previous;
-  const kubectl = kubectlOutputOf(file);
+  // kubectl prints the same empty list for every kind, so only the name shows that it is no list of Pods.
+  const isEmptyBudgetList = isBudgetName(nameOf(file.path)) && /\bitems["']?:\s*\[\s*\]/.test(file.text);
+  const kubectl = isEmptyBudgetList ? undefined : kubectlOutputOf(file);
   if (kubectl?.isMixed) return { ...analyseFile(file.path, file.text, previous), kubectl };
   if (kubectl !== undefined) return { kubectl, ...unparsedFile(file.path, file.text) };
   // `state` is set for a dump.
-  return file.state === true ? analyseDump(file, previous) : analyseFile(file.path, file.text, previous);
+  const isDump = file.state === true && !isEmptyBudgetList && !namesBudget(file.text);
+  return isDump ? analyseDump(file, previous) : analyseFile(file.path, file.text, previous);
 }
 
 /**
@@ -225,7 +231,10 @@ export function openWorkspace(
     : withScaleOutsJoined(joined.clusters, analysed, options.cluster);
   const withMonitoring = described.map((cluster) =>
     withStorageClasses(
-      withPrometheus(cluster, filesByScope.get(joinScopeOf(cluster.path)) ?? []),
+      withPrometheus(
+        withBudgets(cluster, { files: analysed, clusters: described, layering }),
+        filesByScope.get(joinScopeOf(cluster.path)) ?? [],
+      ),
       classFilesBeside(cluster),
     ),
   );

@@ -56,7 +56,8 @@ describe('the commands that dump a running cluster', () => {
       assert.equal(commands.get('rules.json'), rules);
       // Only a table of Pods is free of their environment.
       assert.equal(/ pods -o wide --show-labels\b/.test(commands.get('pods.txt') ?? ''), text === manifest);
-      for (const file of ['pods.txt', 'nodes.json']) assert.equal(commands.delete(file), text === manifest);
+      for (const file of ['pods.txt', 'nodes.json', 'pdb.json'])
+        assert.equal(commands.delete(file), text === manifest);
       // Each is read under its name, and none is missing.
       assert.deepEqual(
         [...commands.keys()].map(kindByName).sort(),

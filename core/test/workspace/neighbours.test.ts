@@ -79,7 +79,7 @@ describe('which files belong to another one', () => {
   }
 
   const dumps =
-    'state/store.json state/config.json state/replication.json state/schedule.json state/members.json state/health.json state/rules.json state/region.json state/scheduler-show.json state/paused-schedulers.json state/evict-leader.json state/grant-leader.json state/describe-balance-leader.json state/describe-balance-region.json state/nodes.json state/nodes.yaml state/nodes.txt state/pods.json state/pods.yaml state/pods.txt state/history.csv';
+    'state/store.json state/config.json state/replication.json state/schedule.json state/members.json state/health.json state/rules.json state/region.json state/scheduler-show.json state/paused-schedulers.json state/evict-leader.json state/grant-leader.json state/describe-balance-leader.json state/describe-balance-region.json state/pdb.json state/nodes.json state/nodes.yaml state/nodes.txt state/pods.json state/pods.yaml state/pods.txt state/history.csv';
   const names: readonly (readonly [string, string, string])[] = [
     ['a.yaml', '', `a.plan.yaml a.scenario.yaml ${dumps}`],
     ['a.plan.yaml', '', `a.yaml a.yml ${dumps}`],

@@ -15,6 +15,7 @@ import { baseOf, filesOf, filesWithNodesOf } from '../../input/cluster/described
 import type { InputFileResult } from '../../model/results/results';
 import { filesAbout, overlaySources, supportingFiles } from '../files-about';
 import { savedHistoryOf } from '../growth/saved-history';
+import { budgetPathsOf } from '../kubectl/budgets';
 import { kubectlFilesOf } from '../kubectl/choose';
 import { leftOutOf } from '../kustomize/doubts';
 import { basesUnder } from '../kustomize/lineage';
@@ -26,6 +27,7 @@ import { clustersBeside } from '../state';
 import { keptHistoryOf } from '../tree/history';
 import { dumpsReach } from '../tree/scopes';
 import type { AnalysedFile, Workspace } from '../workspace';
+import { brokenBudgetFiles } from './budget-files';
 import type { FileEntry, UnreadFile } from './entry';
 import { brokenList, kubectlFileEntries, openPoints } from './kubectl-lists';
 import { placementEntries } from './placement-files';
@@ -47,8 +49,13 @@ export const recordOf = rememberedPair((cluster: Cluster, workspace: Workspace):
   );
   const sources = cluster.kubernetes?.sources;
   const lists = kubectlFiles.length > 0 ? kubectlFilesOf(base ?? cluster, clusters, files) : [];
+  const budgetPaths = budgetPathsOf(cluster, workspace);
   return [
-    ...unknown.filter(({ path }) => !workspace.layering?.parts.has(path)),
+    ...unknown.filter(
+      ({ path, use }) =>
+        !workspace.layering?.parts.has(path) && !(use === 'other' && budgetPaths.includes(path)),
+    ),
+    ...brokenBudgetFiles(cluster, workspace),
     ...brokenTopologies(cluster, files),
     ...missingCluster(cluster, clusters),
     ...ofPlans.filter(({ path }) => planPaths.includes(path.toLowerCase())),

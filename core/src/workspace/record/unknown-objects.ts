@@ -38,8 +38,11 @@ export function unknownObjects(cluster: Cluster, file: ParsedFile): FileEntry[] 
     const namespaces = new Set(
       [textAt(metadata, 'namespace'), cluster.kubernetes?.namespace].filter(Boolean),
     );
-    // The readers of TiDB Operator's manifests account for its own kinds.
-    const isKnown = harmlessKinds.has(kind) || /pingcap\.com\//.test(textAt(object, 'apiVersion') ?? '');
+    // The readers of TiDB Operator's manifests account for its own kinds, and `budget-files.ts` for budgets.
+    const isKnown =
+      harmlessKinds.has(kind) ||
+      kind === 'PodDisruptionBudget' ||
+      /pingcap\.com\//.test(textAt(object, 'apiVersion') ?? '');
     const selectors = selectingKeys.flatMap((key) => mapAt(mapAt(object, 'spec'), key) ?? []);
     if (isKnown || namespaces.size > 1 || !selectors.some((one) => selects(one, cluster))) return [];
     const args = { kind, name: textAt(metadata, 'name') ?? '', path, file: path.replace(/.*\//s, '') };
@@ -47,8 +50,6 @@ export function unknownObjects(cluster: Cluster, file: ParsedFile): FileEntry[] 
       headlines: [message(messages.headline, args)],
       clause: message(messages.clause, args),
       advice: message(messages.advice, args),
-      // A budget limits evictions, which only a drain asks for.
-      ...(kind === 'PodDisruptionBudget' && { isAboutStops: true as const }),
     } as const;
     return [{ path, use: 'left-out', reason: message(messages.reason, args), isQuiet: true, doubt }];
   });

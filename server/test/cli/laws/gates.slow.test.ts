@@ -160,8 +160,9 @@ describe('a Kubernetes object beside a manifest', () => {
     [
       [object('PodChaos', selector('shop')), true, true],
       [object('VerticalPodAutoscaler', 'targetRef: { kind: StatefulSet, name: shop-tikv }'), true, true],
-      [object('PodDisruptionBudget', selector('shop')), false, true],
-      [object('PodDisruptionBudget', 'selector: {}'), false, true],
+      [object('PodChaos', 'selector: {}'), true, true],
+      [object('PodChaos', selector('billing')), false, false],
+      [object('PodChaos', selector('shop'), 'web'), false, false],
       [object('PodDisruptionBudget', selector('billing')), false, false],
       [object('PodDisruptionBudget', selector('shop'), 'web'), false, false],
       [object('ServiceMonitor', selector('shop')), false, false],

@@ -21,6 +21,7 @@ export interface DumpCommand extends Omit<SavedOutput, 'path'> {
 const descriptions = {
   pods: tr('The Pods with their states and their Nodes. This table has no environment and no annotations.'),
   nodes: tr('The Nodes with their labels, taints and sizes. They are left out if you may not list them.'),
+  budgets: tr('The PodDisruptionBudgets, which limit a drain. They are left out if you may not list them.'),
   store: tr('Stores: which ones are up, how full they are, their labels and weights.'),
   config: tr('PD’s settings in effect.'),
   members: tr('PD members: their names and addresses.'),
@@ -95,10 +96,13 @@ export function dumpCommands(target: CommandTarget): readonly DumpCommand[] {
   ];
 }
 
+function listCommand(target: CommandTarget, rest: string): string {
+  return target.podNamespaces ? `kubectl get -A ${rest}` : kubectl(target, 'get', rest);
+}
+
 /** Returns the command that lists the Pods. A table has no environment, whereas JSON repeats it even in annotations. */
 function podsCommand(target: CommandTarget): string {
-  const rest = 'pods -o wide --show-labels';
-  return target.podNamespaces ? `kubectl get -A ${rest}` : kubectl(target, 'get', rest);
+  return listCommand(target, 'pods -o wide --show-labels');
 }
 
 function kubectlCommands(target: CommandTarget): DumpCommand[] {
@@ -109,6 +113,13 @@ function kubectlCommands(target: CommandTarget): DumpCommand[] {
       command: 'kubectl get nodes -o json',
       check: 'is_json',
       about: descriptions.nodes,
+      isOptional: true,
+    },
+    {
+      file: 'pdb.json',
+      command: listCommand(target, 'pdb -o json'),
+      check: 'is_json',
+      about: descriptions.budgets,
       isOptional: true,
     },
   ];

@@ -1,6 +1,7 @@
 /** Reads PodDisruptionBudgets. Source: kubernetes/kubernetes, pkg/apis/policy/validation/validation.go. */
 
 import { remembered } from '../../../../base/collections/remembered';
+import { parseFile } from '../../../../base/text/parse';
 import type { MapNode, ParsedFile, YamlNode } from '../../../../base/text/tree/node';
 import {
   asMap,
@@ -30,12 +31,21 @@ export function namesBudget(text: string): boolean {
   return /\bkind["']? *:\s*["']?PodDisruptionBudget\b/.test(text);
 }
 
-/** Returns the budgets of a file, also those in a list. */
-export const budgetsIn = remembered(({ documents }: ParsedFile): readonly MapNode[] =>
-  documents
-    .flatMap(({ root }) => objectsOf(root))
-    .filter((root) => textAt(root, 'kind') === 'PodDisruptionBudget'),
-);
+/**
+ * Returns the budgets of a file, also those in a list, or undefined if it names none. Saved output has no syntax tree,
+ * so it is parsed here.
+ */
+export const budgetFileOf = remembered((file: ParsedFile) => {
+  if (!namesBudget(file.text)) return undefined;
+  const { documents, problems } = file.documents.length > 0 ? file : parseFile(file.path, file.text);
+  const roots = documents.flatMap(({ root }) => asMap(root) ?? []);
+  const budgets = roots.flatMap(objectsOf).filter((root) => textAt(root, 'kind') === 'PodDisruptionBudget');
+  // kubectl prints the kind of a list last, so a list without one is cut off.
+  const isBroken =
+    roots.some((root) => find(root, 'items') && textAt(root, 'kind') !== 'List') ||
+    problems.some(({ code }) => code !== 'yaml/template' || budgets.length === 0);
+  return budgets.length > 0 || isBroken ? { budgets, isBroken } : undefined;
+});
 
 /** Returns the value of a key, unless it is null. */
 function valueAt(map: MapNode | undefined, key: string): YamlNode | undefined {
