@@ -4,14 +4,16 @@ import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { type Message, message, tr } from '../../base/messages/message';
 import { listOf, paragraph } from '../../base/messages/punctuation';
-import { printBytes, printShare } from '../../base/units/print';
+import { printBytes, printDuration, printShare } from '../../base/units/print';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { manyRegionsOf } from '../../model/capacity/many-regions';
 import { fullPathsOf } from '../../model/description/failures/failure-domain';
 import { domainOf } from '../../model/description/nodes';
+import { handoverMsOf } from '../../model/description/settings/graceful-shutdown';
 import { storeDisks, storedSizeOf } from '../../model/disks/account/store-disks';
 import { leaderShares } from '../../model/results/simulation/leader-shares';
 import { type RemarkRow, remarksFrom, type Topic } from '../../model/results/statements/remark';
+import { nodesIn } from '../../simulator/simulation/script/script';
 import { repairWords } from '../diagnosis/messages/repair';
 import { tiflashDuring } from './after-simulation';
 import { downtimeMessage, survivalMessage } from './causes';
@@ -38,6 +40,12 @@ const messages = {
   ),
   link: tr('The speed at which replicas move is limited by {limit}.'),
   leaders: tr('The leaders end up in {places}.'),
+  handover: tr(
+    'Unlike in this crash, a TiKV that is drained or gets SIGTERM first hands over its leaders, for up to {time}.',
+  ),
+  handovers: tr(
+    'Unlike in this crash, a TiKV that is drained or gets SIGTERM first hands over its leaders, for up to {time}, but only if the stores stop one at a time.',
+  ),
   place: tr('{name} ({share})'),
 };
 
@@ -86,6 +94,7 @@ export function simulationRemarks(
       ...whyRow('downtime', 'downtime', downtimeMessage(ending, figures)),
       rank: figures.outage?.share === 1 ? 'detail' : 'main',
     },
+    { ...whyRow('handover', 'downtime:handover', handoverRemark(ending)), rank: 'detail' },
     ...ofWrites,
     ...ofTiflash,
     { ...whyRow('tiflash', 'tiflash:cause', failedTiflash), rank: 'detail' },
@@ -123,6 +132,16 @@ function placeholderRemark(ending: Ending): Message | undefined {
     return undefined;
   const bytes = Math.max(...[...storeDisks(start).values()].map(({ placeholderBytes }) => placeholderBytes));
   return bytes > 0 ? message(messages.placeholder, { bytes: printBytes(bytes) }) : undefined;
+}
+
+/** Someone who asks about a crash may mean a drain, in which TiKV keeps fewer leaders or none. */
+function handoverRemark({ script: { described }, failures }: Ending): Message | undefined {
+  const crashes = failures.filter(({ how, isOutOfSpace }) => how.kind === 'crash' && !isOutOfSpace);
+  const stores = nodesIn(crashes.flatMap(({ domains }) => domains)).filter(({ role }) => role === 'tikv');
+  const times = stores.map((node) => handoverMsOf(described, node) ?? 0);
+  if (times.length === 0 || times.includes(0)) return undefined;
+  const time = printDuration(Math.min(...times));
+  return message(stores.length === 1 ? messages.handover : messages.handovers, { time });
 }
 
 function namesakeRemarks(ending: Ending): Message[] {

@@ -6,6 +6,7 @@
 import { removalRefusalOf } from '../../engines/placement/store/life-cycle';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import type { Node } from '../../model/description/nodes';
+import { handoverMsOf } from '../../model/description/settings/graceful-shutdown';
 import type { AppliedOperator } from '../pd/patrol';
 import { changeData } from './data-operations';
 import type { SimulatedProcess } from './event-queue';
@@ -211,11 +212,10 @@ function* restarting(stage: Stage, progress: OperationProgress, node: Node): Sim
   const storeIndex = stage.storeIndexOf(node);
   if (storeIndex !== undefined) {
     pd.keepLeadersOff(storeIndex, true);
-    progress.leaders += yield* evicting(
-      stage,
-      storeIndex,
-      stage.after(transferTimeoutMs[pd.described.isKubernetes ? 'kubernetes' : 'tiup']),
-    );
+    // SIGTERM comes after the transfer timeout. TiKV may then wait for its remaining leaders to leave.
+    const timeoutMs = transferTimeoutMs[pd.described.isKubernetes ? 'kubernetes' : 'tiup'];
+    const stop = stage.after(timeoutMs + (handoverMsOf(pd.described, node) ?? 0));
+    progress.leaders += yield* evicting(stage, storeIndex, stop);
     if (world.leadersOn(storeIndex) > 0) {
       progress.timedOut.push(node);
       stage.note('timeout', operation, node.id);

@@ -35,6 +35,7 @@ const scenarios: Readonly<Record<string, string>> = {
   out: 'events: [{ at: 1 s, do: scaleOut, topology: out.yaml }]\nuntil: 2 min',
   settled: 'events: [{ at: 1 s, do: scaleOut, topology: out.yaml }]\nuntil: 2 h',
   in: `events: [{ at: 0 s, do: scaleIn, store: "${lostStore}:20160" }]\nuntil: 2 min`,
+  restart: `events: [{ at: 0 s, do: restart, store: "${lostStore}:20160" }]\nuntil: 20 min`,
   more: 'events: [{ at: 0 s, do: set, config: { max-replicas: 5 } }]\nuntil: 5 min',
   fewer: 'events: [{ at: 0 s, do: set, config: { max-replicas: 1 } }]\nuntil: 5 min',
   drop: 'events: [{ at: 0 s, do: drop, table: orders }]\nuntil: 3 h',
@@ -128,6 +129,7 @@ const gauges = {
     shortLoss().stores.find(({ address }) => address.startsWith(lostStore))?.after.leaders ?? NaN,
   /** The Regions that the last operation of a scenario moves, and the replicas at its end. */
   'scenario.moved': ({ scenario }, name) => scenario(name).operations?.at(-1)?.regions ?? 0,
+  'scenario.ends': ({ scenario }, name) => scenario(name).operations?.at(-1)?.endsMs ?? NaN,
   'scenario.replicas': ({ scenario }, name) => sum(scenario(name).stores.map(({ after }) => after.peers)),
   'scenario.rebuilds': ({ scenario }, name) => Number(scenario(name).cut?.repair?.startsMs != null),
   'scenario.keptLog': ({ scenario }, name) => scenario(name).writes?.keptLog?.bytes ?? 0,

@@ -215,6 +215,13 @@ const tikvRows: Record<string, SettingRow> = {
   'raftstore.hibernate-regions': [false, 'lowers', 'simulate.leaderless'],
   'server.grpc-keepalive-time': ['60s', 'raises', 'simulate.leaderless'],
   'server.grpc-keepalive-timeout': ['30s', 'raises', 'simulate.leaderless'],
+  // A single replica cannot hand over its leader, so the store waits for the whole time.
+  'server.graceful-shutdown-timeout': [
+    '60s',
+    'raises',
+    'scenario.ends:restart',
+    { facts: { version: 'v8.5.5' }, beside: { 'pd replication.max-replicas': 1 } },
+  ],
   'pd.enable-forwarding': [true, 'lowers', 'scenario.rebuilds:cut'],
 };
 

@@ -166,7 +166,7 @@ function requestRows(): EffectRows {
       server.end-point-request-max-handle-duration storage.max-ts.*`,
       family.requestLimit(),
     ],
-    ['server.graceful-shutdown-timeout', family.shutdown(never)],
+    ['server.graceful-shutdown-timeout', counted('availability')],
   ];
 }
 
