@@ -38,5 +38,5 @@ export function commitRemarks(runbook: Runbook): Unrendered<Remark>[] {
   const owner = ownerOf(runbook.difference);
   if (!owner || runbook.steps.every((_, index) => commitOfStep(runbook, index).length === 0)) return [];
   const text = message(messages.eachStep, { tool: owner.tool });
-  return [{ id: 'commit-steps', topic: 'step:commit', part: 'todo', rank: 'vital', text }];
+  return [{ id: 'commit-steps', topic: 'step:commit', part: 'reason', rank: 'vital', text }];
 }

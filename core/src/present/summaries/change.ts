@@ -88,7 +88,8 @@ export function changeSummary(result: ChangeResult, language: Language): Summary
 function changeStatements(result: ChangeResult): Statement[] {
   const { outcome, ok, now, steps } = result;
   const timeAssumes = timeAssumedBy(steps);
-  const remarks = remarksOf(result).filter(({ part }) => part === 'reason');
+  const allReasons = remarksOf(result).filter(({ part }) => part === 'reason');
+  const remarks = allReasons.filter(({ topic }) => topic !== 'step:commit');
   // Errors in the files or an unread value take over the headline, and the remarks do not explain that.
   const isOwn =
     outcome.status === 'ok' ||
@@ -126,6 +127,8 @@ function changeStatements(result: ChangeResult): Statement[] {
     ...remarksOf(outcome)
       .filter(({ topic }) => topic.startsWith('files:'))
       .map((one) => (one.part === 'todo' ? { ...one, part: 'reason' as const } : one)),
+    // The request to commit each step explains no mark, so it follows all reasons that do.
+    ...allReasons.filter((one) => !remarks.includes(one)),
     ...statementsOf({ id: 'assumes', topic: 'cause:assumed', part: 'assumed' }, assumedText(outcome)),
     ...figureDayStatements(result),
   ];
