@@ -80,6 +80,7 @@ function cacheKeyOf({
   dataBytes,
   peers,
   hasUniformRules,
+  keepsApart,
   down,
 }: RegionSampleSpec): string {
   const storeKeys = stores.map((store) => [store.labels, regionScoreKeyOf(store), store.leaderWeight]);
@@ -91,6 +92,7 @@ function cacheKeyOf({
     sampledBytes({ stores, dataBytes, peers }),
     peers,
     hasUniformRules,
+    keepsApart,
     [...down],
   ]);
 }

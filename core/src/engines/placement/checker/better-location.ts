@@ -8,6 +8,7 @@ import { locationCodes } from '../location-codes';
 import { regionStores } from '../model/cluster-view';
 import type { Store } from '../model/store';
 import { createMovePeer } from '../operator/build';
+import { comparedRules } from '../profile';
 import { engineKey, labelValue } from '../store/label';
 import { attemptOf, type RepairAttempt } from './check-result';
 import {
@@ -62,21 +63,19 @@ function isFurthestApart({ region }: RuleCheck, { rule, stores, isolationScore }
   );
 }
 
-/**
- * Returns the Region's stores from which the moved copy must be kept apart. They have the same engine as `oldStore`,
- * and match some rule that has the same role as this rule.
- */
-function storesToKeepApartFrom(
-  { view, region, fit }: RuleCheck,
-  { rule }: RuleFit,
-  oldStore: Store,
-): readonly Store[] {
+/** Returns the Region's stores from which the moved copy must be kept apart. They have the same engine as `oldStore`. */
+function storesToKeepApartFrom(check: RuleCheck, ruleFit: RuleFit, oldStore: Store): readonly Store[] {
+  const { view, region, fit } = check;
+  if (view.profile.keepsApart === 'own-peers') return storesOfRuleFit(check, ruleFit);
   const engine = labelValue(oldStore, engineKey);
+  const rules = comparedRules(
+    view.profile,
+    ruleFit.rule,
+    fit.ruleFits.map(({ rule }) => rule),
+  );
   return regionStores(view, region).filter(
     (store) =>
       labelValue(store, engineKey) === engine &&
-      fit.ruleFits.some(
-        (other) => other.rule.role === rule.role && matchesConstraints(store, other.rule.labelConstraints),
-      ),
+      rules.some(({ labelConstraints }) => matchesConstraints(store, labelConstraints)),
   );
 }

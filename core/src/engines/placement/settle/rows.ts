@@ -8,6 +8,7 @@ import { matchesConstraints } from '../label-constraint';
 import { isolationIndexOf, isolationKey } from '../location';
 import type { PdRule } from '../model/rule';
 import type { Store } from '../model/store';
+import { comparedRules, type PdProfile } from '../profile';
 import { engineKey, labelValue, locationOf } from '../store/label';
 import { type PairMatrix, pairMatrix } from './pair-matrix';
 
@@ -24,8 +25,8 @@ export interface SlotRule {
   /** The same stores as flags: 1 at the index of each candidate. */
   readonly matching: Uint8Array;
   /**
-   * 1 for each store that matches this rule or any other rule with the same role. PD's rule checker keeps this rule's
-   * copies apart from all copies on these stores.
+   * 1 for each store that matches one of `comparedRules`. PD's rule checker keeps this rule's copies apart from all
+   * copies on these stores, unless its version sees only a rule's own.
    */
   readonly compared: Uint8Array;
   /** True if another rule can place copies on a store in `compared`. Those copies then count for the distances too. */
@@ -61,19 +62,21 @@ export class Rows {
     stores: readonly Store[],
     allowed: Uint8Array,
     readonly copySize: number,
+    private readonly profile: PdProfile,
   ) {
     const matches = (rule: PdRule, store: Store) => matchesConstraints(store, rule.labelConstraints);
     const matrixCache = new Map<string, PairMatrix>();
     let firstSlot = 0;
     this.rules = rules.map((rule, ruleIndex): SlotRule => {
-      const { role, locationLabels } = rule;
+      const { locationLabels } = rule;
+      const alike = comparedRules(profile, rule, rules);
       const usable = Uint8Array.from(
         stores,
         (store, index) => Number(matches(rule, store)) & (allowed[index] ?? 0),
       );
       const candidates = Int32Array.from(usable.keys()).filter((storeIndex) => usable[storeIndex] === 1);
       const compared = Uint8Array.from(stores, (store) =>
-        Number(rules.some((other) => other.role === role && matches(other, store))),
+        Number(alike.some((other) => matches(other, store))),
       );
       const overlapsOtherRules = rules.some(
         (other, otherIndex) =>
@@ -162,13 +165,14 @@ export class Rows {
    */
   storesToKeepApartFrom(row: number, slot: number): readonly number[] {
     const { overlapsOtherRules, compared, firstSlot, count } = this.ruleOf[slot] ?? this.emptyRule;
-    const [startSlot, endSlot] = overlapsOtherRules ? [0, this.width] : [firstSlot, firstSlot + count];
+    const seesOtherRules = overlapsOtherRules && this.profile.keepsApart !== 'own-peers';
+    const [startSlot, endSlot] = seesOtherRules ? [0, this.width] : [firstSlot, firstSlot + count];
     const engine = this.engines[this.at(row, slot)];
     const storeIndexes: number[] = [];
     for (let otherSlot = startSlot; otherSlot < endSlot; otherSlot++) {
       const otherStore = this.at(row, otherSlot);
       if (otherSlot === slot || otherStore === noStore) continue;
-      if (!overlapsOtherRules || (compared[otherStore] === 1 && this.engines[otherStore] === engine))
+      if (!seesOtherRules || (compared[otherStore] === 1 && this.engines[otherStore] === engine))
         storeIndexes.push(otherStore);
     }
     return storeIndexes;

@@ -103,7 +103,11 @@ function* balancing({ view, classes, peers, dice }: SampleSpec) {
   const load = new SampleLoad(stores, view.config, largestCopyBytes / mib, peers);
   const placers = classes.map((dataClass) => {
     const copySize = regionBytesOf(dataClass) / largestCopyBytes;
-    return new Placer(new Rows(dataClass.count, dataClass.rules, stores, allowed, copySize), load, dice);
+    return new Placer(
+      new Rows(dataClass.count, dataClass.rules, stores, allowed, copySize, view.profile),
+      load,
+      dice,
+    );
   });
   yield* placeAll(placers);
   for (const { rows } of placers) yield* improveAll(rows, load, dice);

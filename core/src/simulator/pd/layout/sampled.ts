@@ -8,6 +8,7 @@ import { randomStream } from '../../../base/random';
 import { clusterView } from '../../../engines/placement/model/cluster-view';
 import type { Config } from '../../../engines/placement/model/config';
 import { blankStore, type Store } from '../../../engines/placement/model/store';
+import { newestProfile, type PdProfile } from '../../../engines/placement/profile';
 import { regionScoreKeyOf } from '../../../engines/placement/settle/load';
 import { type Sample, type SampledClass, sampling } from '../../../engines/placement/settle/sample';
 import { assumedFillOf } from '../../../model/capacity/losses/assumed-fill';
@@ -36,6 +37,8 @@ export interface EmptyStores {
   readonly peers: readonly number[] | undefined;
   /** True if all data classes have the same rules on TiKV. The counts in `peers` then apply to the sample of each class. */
   readonly hasUniformRules: boolean;
+  /** The only difference between PD's versions on which a sample depends. */
+  readonly keepsApart: PdProfile['keepsApart'];
 }
 
 /** Returns the inputs of a sample on these stores. */
@@ -56,6 +59,7 @@ export function emptyStores(described: Description, stores: readonly DescribedSt
     disks: !knowsDisks ? 'equal' : usedBytes > 0 ? 'known' : 'assumed',
     peers: hasRegionCounts ? pdStores.map(({ regionCount }) => regionCount) : undefined,
     hasUniformRules: new Set(classes.map(tikvRulesKey)).size === 1,
+    keepsApart: described.view.profile.keepsApart,
   };
 }
 
@@ -114,12 +118,12 @@ export function samplingOf(
   classes: readonly ClassToSample[],
   { ignoresLeaders = false } = {},
 ): Generator<void, Sample[]> {
-  const { stores, peers, hasUniformRules } = empty;
+  const { stores, peers, hasUniformRules, keepsApart } = empty;
   const dataBytes = sampledBytes(empty);
   const copies = classes.reduce((total, { rules, share }) => total + share * tikvCopies(rules), 0) || 1;
   const random = randomStream(seed, 'steady');
   return sampling({
-    view: clusterView({ stores, config }),
+    view: clusterView({ stores, config, profile: { ...newestProfile, keepsApart } }),
     classes: classes.map(({ rules, count, share }) => ({
       rules,
       count,
