@@ -20,7 +20,7 @@ import type { ComparedOption } from '../../model/results/proposal/compare-result
 import {
   hasEqualTrouble,
   hasKind,
-  hasLikeTrouble,
+  hasTroubleToday,
   thisChange,
   todaysVerdict,
   troubleKindOf,
@@ -88,9 +88,12 @@ export function compareVerdict(
   const plain = { ...news.lead, isNovel: false };
   const [first = names.it] = own;
   const pairs = pairIn(news).map((pair) => worded(first, ...pair));
+  const { flaw: but } = news;
+  const gains = [plain, { text: plain.short ?? plain.text }];
   const outcome = verdict(
     news.status,
     ...pairs,
+    ...(but ? [...own, names.it].flatMap((name) => gains.map((gain) => worded(name, gain, but))) : []),
     ...own.flatMap((name) => [worded(name, news.lead), worded(name, plain)]),
     ...own.map((name) => worded(name, { text: plain.short ?? plain.text })),
     worded(names.it, { text: plain.short ?? plain.text }),
@@ -108,7 +111,7 @@ export function optionVerdict(
 ): Headline & { readonly reason: string } {
   const news = newsIn(today, option);
   const [pair] = pairIn(news);
-  const headline = headlineWith(names.bare, name, pair ?? [news.lead]);
+  const headline = headlineWith(names.bare, name, pair ?? [news.lead, ...(news.flaw ? [news.flaw] : [])]);
   const reasons = reasonsOf(today, option, news, pair !== undefined, language);
   return {
     status: news.status,
@@ -248,7 +251,7 @@ function capitalised(clause: Wording): Message {
 }
 
 function markSentence(today: ComparedOption, last: ComparedOption, lead: NewsPhrase): Message {
-  const [verdict, isShared] = [verdictClause(last), hasLikeTrouble(today, last)];
+  const [verdict, isShared] = [verdictClause(last), hasTroubleToday(today, last)];
   // What the files leave open is no effect of the change, so it does not follow "With this change".
   if (last.outcome.status === 'unknown' && !last.shortage) {
     const isGuess = troubleKindOf(last) === 'survival' && last.losses.some(({ likely }) => likely === 'ok');

@@ -6,7 +6,7 @@ import { levelWord } from '../../model/results/names';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import { addedCost } from '../../model/results/proposal/added-cost';
 import type { ComparedOption, OptionDifference } from '../../model/results/proposal/compare-result';
-import { hasLikeTrouble, troubleKindOf } from '../../model/results/proposal/option-trouble';
+import { hasLikeTrouble, hasTroubleToday, troubleKindOf } from '../../model/results/proposal/option-trouble';
 import { unsizedRatio } from '../../model/results/proposal/space-ratio';
 import { printFactor } from '../../model/results/size/space-settings';
 import { componentNames } from '../../model/sizing/components';
@@ -44,6 +44,15 @@ const messages = {
   alone: tr('cannot be compared with today’s cluster'),
 };
 
+/** The words for each kind of problem: if it is new, and if today's cluster has it too. */
+const flaws = {
+  memory: [tr('lacks memory'), tr('still lacks memory')],
+  capacity: [tr('lacks capacity'), tr('still lacks capacity')],
+  survival: [tr('can go down'), tr('can still go down')],
+  files: [tr('has errors'), tr('still has errors')],
+  other: [tr('has a problem'), tr('still has a problem')],
+} as const;
+
 /** Words that follow the name of an option. */
 export interface NewsPhrase {
   readonly text: Wording;
@@ -66,6 +75,8 @@ export interface News {
   /** The gain for which the change is probably made, and the drawback that weighs most against it. */
   readonly gain?: NewsPhrase | undefined;
   readonly price?: NewsPhrase | undefined;
+  /** Says briefly why the option has a ✕, if `lead` is good news. */
+  readonly flaw?: NewsPhrase | undefined;
   /** An automatic repair that comes with the gain. */
   readonly bonus?: NewsPhrase | undefined;
   /** The first of the option's drawbacks. */
@@ -135,6 +146,7 @@ export function newsOf(today: ComparedOption, last: ComparedOption): News {
     isInVain,
     lead,
     gain,
+    flaw: status === 'failed' && lead === gain ? flawOf(today, last) : undefined,
     bonus:
       last.gains[0] !== purpose && last.gains[0]?.loss?.harm === 'no-repair'
         ? phrase(last.gains[0])
@@ -148,6 +160,13 @@ export function newsOf(today: ComparedOption, last: ComparedOption): News {
       lead === shortage ||
       (isMarkNamed && troubleKindOf(last) === 'survival' && !hasLikeTrouble(today, last)),
   };
+}
+
+/** Names the kind of problem that gives an option its ✕. The reason has the details. */
+function flawOf(today: ComparedOption, last: ComparedOption): NewsPhrase {
+  const [fresh, old] =
+    flaws[last.outcome.decidedBy === 'memory' ? 'memory' : (troubleKindOf(last) ?? 'other')];
+  return { text: message(hasTroubleToday(today, last) ? old : fresh) };
 }
 
 /**

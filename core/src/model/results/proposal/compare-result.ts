@@ -2,7 +2,7 @@
 
 import type { Interval } from '../../../base/units/quantity';
 import type { ApplicationWaits } from '../network/application-waits';
-import type { Headline, OutcomeStatus } from '../outcome';
+import type { ConditionName, Headline, OutcomeStatus } from '../outcome';
 import type { Component, Resource } from '../resource';
 import type { Expected } from '../size/deadline';
 import type { SpaceSettings } from '../size/space-settings';
@@ -65,6 +65,8 @@ export interface ComparedOption extends ApplicationWaits {
   };
   /** The verdict with its cause, if capacity gives it and its headline lacks that cause. */
   readonly cause?: string;
+  /** The conditions of `size` that fail, also if another problem gives the verdict. Absent if none does. */
+  readonly failedSizing?: readonly ConditionName[];
   /** Why the files cannot be used, with the line. The option then has no figures. */
   readonly problem?: string;
   /** What the figures leave out, because a part of the files cannot be read. */

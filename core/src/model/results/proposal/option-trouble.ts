@@ -99,6 +99,15 @@ export function hasEqualTrouble(one: ComparedOption, other: ComparedOption): boo
   return hasLikeTrouble(one, other) && troubleKey(one) === troubleKey(other);
 }
 
+/** Returns true if today's cluster has the option's problem, even if another one gives today's verdict. */
+export function hasTroubleToday(today: ComparedOption, option: ComparedOption): boolean {
+  const { status, decidedBy } = option.outcome;
+  // A shortage may be that of another component.
+  const isHidden =
+    status === 'failed' && !option.shortage && today.failedSizing?.some((what) => what === decidedBy);
+  return isHidden === true || hasLikeTrouble(today, option);
+}
+
 /** Returns the facts that `verdictClause` states. Those of a rarer problem exist only in its verdict. */
 function troubleKey(option: ComparedOption): string {
   const { shortage } = option;
