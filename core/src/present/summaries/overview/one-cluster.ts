@@ -54,7 +54,7 @@ export function oneClusterSummary(
   return {
     ...head,
     outcome: tab.outcome,
-    table: figureTable(tab, row, options),
+    table: figureTable(tab, row, answers, options),
     statements: [
       ...(errors ?? []),
       ...tab.statements.filter(({ id }) => id !== 'workload'),
@@ -79,7 +79,12 @@ export function oneClusterSummary(
 }
 
 /** Returns the large figures of the tab and the findings. Each command stands beside the first figure that it explains. */
-function figureTable(tab: Summary, row: ClusterRow, options: OverviewSummaryOptions): Table {
+function figureTable(
+  tab: Summary,
+  row: ClusterRow,
+  answers: ClusterAnswers,
+  options: OverviewSummaryOptions,
+): Table {
   const { language } = options;
   const format = formatIn(language);
   const figures = (tab.keyFigures?.() ?? []).map((figure) => {
@@ -92,11 +97,15 @@ function figureTable(tab: Summary, row: ClusterRow, options: OverviewSummaryOpti
     const cell: Cell = status
       ? markedValue(status, text, notes.join(punctuation(language).comma) || undefined)
       : plain;
-    return { label, cell, command: id === 'survival' ? 'survive' : 'size' };
+    return { label, cell, command: commandFor(row, options, id === 'survival' ? 'survive' : 'size') };
   });
   const { text, status } = toValue(findingsCell(row, language));
   const findings = status ? markedValue(status, text) : text || format(messages.none);
-  const lines = [...figures, { label: format(messages.findings), cell: findings, command: 'check' }];
+  // `check` has no finding on a setting to review. The answer that does not count the setting lists it.
+  const isReview = text !== '' && row.errors + row.warnings === 0;
+  const listing = answers.survive?.uncounted?.some(({ isWorse }) => isWorse) ? 'survive' : 'size';
+  const command = isReview ? commandFor(row, options, listing, '--all') : commandFor(row, options, 'check');
+  const lines = [...figures, { label: format(messages.findings), cell: findings, command }];
   return {
     columns: [
       leftColumn(format(messages.cluster, { name: row.label })),
@@ -106,7 +115,7 @@ function figureTable(tab: Summary, row: ClusterRow, options: OverviewSummaryOpti
     rows: lines.map(({ label, cell, command }, index) => [
       label,
       cell,
-      lines[index - 1]?.command === command ? '' : commandFor(row, options, command),
+      lines[index - 1]?.command === command ? '' : command,
     ]),
   };
 }
