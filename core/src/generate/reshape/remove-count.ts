@@ -3,7 +3,8 @@
 import { nodesToRemove, shrinkingSteps } from '../../answers/size/choice/resizing';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { tr } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
+import { paragraph } from '../../base/messages/punctuation';
 import { type Result, refused } from '../../base/result';
 import { type Fleet, type FleetGroup, fleetOf, groupsWith, storesMatching } from '../../model/capacity/fleet';
 import type { Description } from '../../model/description/describe';
@@ -25,6 +26,7 @@ const messages = {
   noSpare: tr(
     'Each replica of the data needs a {name} of its own, so none can be removed. Use `{edit}` first.',
   ),
+  setting: tr('PD’s `max-replicas` is {count}.'),
 };
 
 export function removeCount(
@@ -60,12 +62,15 @@ export function removeCount(
   const available = Math.min(count, machines.length - Number(keepsOne));
   let most = available;
   while (most > 0 && leavesTooFewStores(described, nodesOf(most))) most--;
-  if (most === 0) return refused(messages.noSpare, { name, edit: `add ${component}` });
-  if (most < count)
-    return refused(most < available ? messages.copies : messages.tooMany, {
-      name,
-      edit: `remove ${most} ${component} ${placeText ?? ''}`.trim(),
-    });
+  if (most < count) {
+    const edit = most === 0 ? `add ${component}` : `remove ${most} ${component} ${placeText ?? ''}`.trim();
+    const template = most === 0 ? messages.noSpare : most < available ? messages.copies : messages.tooMany;
+    const { maxReplicas } = described.view.config.replication;
+    const isBySetting =
+      component === 'tikv' && most < available && all.length - nodesOf(most + 1).length < maxReplicas;
+    const setting = isBySetting ? [message(messages.setting, { count: maxReplicas })] : [];
+    return { ok: false, problem: paragraph([...setting, message(template, { name, edit })]) };
+  }
   const removed = nodesOf(count);
   // Pods leave a chosen zone only if their whole set is there.
   const isAmong = (id: string) => candidates.some((node) => node.id === id);
