@@ -45,8 +45,9 @@ const texts = {
   ),
   guessed: tr('The sites of these nodes are guessed from their subnets: {names}.'),
   unlocated: tr('These nodes have no known site, so each may be at any site: {names}.'),
+  // Source of the look-ups: pingcap/tidb#55417.
   leftOut: tr(
-    'The waits follow the placement rules of most of the data. They leave out tables with other rules, retries, lock conflicts, stale reads and TiFlash.',
+    'The waits follow the placement rules of most of the data. They leave out tables with other rules, retries, lock conflicts, stale reads and TiFlash. They also leave out TiDB’s look-ups of Regions, which go to PD’s leader: a query with a cold cache can make thousands.',
   ),
 };
 

@@ -31,6 +31,12 @@ function answerTo(files: readonly InputFile[], options?: NetworkOptions): Networ
 }
 
 describe('network', () => {
+  for (const leftOut of ['retries', 'lock conflicts', 'stale reads', 'TiFlash', 'look-ups of Regions'])
+    it(`says that the waits leave out ${leftOut}`, () => {
+      const { assumptions } = answerTo(sitedFiles({ sites, plan: inBonn }));
+      assert.match(assumptions.join('\n'), new RegExp(`leave out .*${leftOut}`));
+    });
+
   const verdicts: readonly [Sited, down: string[], string][] = [
     // A leader is (0 + 6 + 42) / 3 = 16 ms away, and its majority (6 + 6 + 42) / 3 = 18 ms further.
     [{ sites, plan: inBonn }, [], '✓ From bonn, a read waits 40 ms on the network, and a write 74 ms'],
