@@ -28,13 +28,14 @@ const messages = {
 /** The maximum number of store names in an error message. */
 const maxListedStores = 12;
 
-/** Finds a store by its address, such as `10.0.1.1:20160`, or by PD's id. */
+/** Finds a store by its address, such as `10.0.1.1:20160`, by PD's id, or by the address that PD lists for it. */
 export function findStore({ stores }: Description, name: string): Result<DescribedStore> {
   // Beside real ids, a generated one could be taken for that of another store.
   const hasRealIds = stores.some(({ hasPdId }) => hasPdId);
-  const store = stores.find(
-    ({ node, store, hasPdId }) => node.id === name || (hasPdId === hasRealIds && String(store.id) === name),
-  );
+  const store =
+    stores.find(
+      ({ node, store, hasPdId }) => node.id === name || (hasPdId === hasRealIds && String(store.id) === name),
+    ) ?? stores.find(({ reported }) => reported?.address === name);
   if (store !== undefined) return { ok: true, result: store };
   const names = stores.map(({ node }) => node.id);
   const closestName = nearest(name, names);

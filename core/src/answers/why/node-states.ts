@@ -95,7 +95,9 @@ const states: Readonly<Record<NodeStateName, State>> = {
   },
   'leaving-down': {
     ...down,
-    meaning: tr('The store is being removed, and sends no heartbeats. Its replicas count as failed.'),
+    meaning: tr(
+      'The store is being removed, and sends no heartbeats. Its replicas count as failed. Its address stays taken until it is a Tombstone, so a new store needs another address or port.',
+    ),
   },
   'server-down': { ...down, meaning: tr('Such a node serves no requests. It holds no Regions.') },
   'unknown-to-pd': {

@@ -17,6 +17,9 @@ const messages = {
   lacks: tr('Cannot tell, because the list of stores lacks {fields}'),
   lacksMany: tr('Cannot tell, because the list of stores lacks some figures'),
   notCompared: tr('The stores were not compared by {fields}.'),
+  noLoad: tr(
+    'A list of stores shows no load. If one store has a high CPU, look for hot Regions with `pd-ctl hot read` and `pd-ctl hot write`, or in TiDB Dashboard’s Key Visualizer.',
+  ),
   noSettings: tr(
     'PD’s settings and schedulers were not seen.<cli> To check them too, run `regionwise why --pd URL`.</cli>',
   ),
@@ -52,6 +55,7 @@ export function withNothingOdd(
     ...(isGuess ? [] : pointsOf(answer)),
     ...(lacked.length > 0 ? [point('unseen', message(messages.notCompared, { fields }), 'symptoms')] : []),
     ...(hasSettings ? [] : [point('unseen', message(messages.noSettings), 'settings')]),
+    point('no-load', message(messages.noLoad)),
   ];
   const worded = { ...answer, ...verdictFields({ ok: verdict.ok, points }) };
   if (lacked.length > 0)
