@@ -143,6 +143,19 @@ export const spaceSettingsOf = remembered((subject: Subject): SpaceSettings | un
   return peakFactor >= leastSpaceFactor ? { factor, peakFactor, keys } : undefined;
 });
 
+/** Returns the setting that turns off the compression of Titan or of RocksDB's last level, which holds most of the data. */
+export function compressionOffKeyOf({ cluster }: Subject): string | undefined {
+  const settings = typicalStoreSettings(cluster);
+  const hasBlobs = Number.isFinite(minBlobBytesOf(settings));
+  const lastLevelKeys = ['defaultcf', 'writecf'].map((family) => {
+    const bottommost = `rocksdb.${family}.bottommost-level-compression`;
+    return settings.word(bottommost) === 'disable' ? `rocksdb.${family}.compression-per-level` : bottommost;
+  });
+  return [...(hasBlobs ? ['rocksdb.defaultcf.titan.blob-file-compression'] : []), ...lastLevelKeys].find(
+    (key) => (key.endsWith('per-level') ? settings.words(key).at(-1) : settings.word(key)) === 'no',
+  );
+}
+
 /** Returns the space that a byte takes, with the settings that enlarge it. */
 export function storingOf({
   subject,

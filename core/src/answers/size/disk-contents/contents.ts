@@ -1,8 +1,9 @@
 /** Gives the account of what fills TiKV's disks. `why`, `size` and the report show it before any order for machines. */
 
 import { message, tr } from '../../../base/messages/message';
+import { paragraph } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
-import { enlargingSettingsOf } from '../../../model/budgets/disk/enlarging-settings';
+import { compressionOffOf, enlargingSettingsOf } from '../../../model/budgets/disk/enlarging-settings';
 import { shownDiskOf } from '../../../model/budgets/disk/shown-disk';
 import type { Description } from '../../../model/description/describe';
 import type { DiskContents } from '../../../model/results/size/disk-contents';
@@ -11,6 +12,10 @@ import { gcStep, otherFilesStep } from './steps';
 import { exceedsTikvDisk, withoutOtherFiles } from './without-other-files';
 
 const messages = {
+  df: tr(
+    'Before you buy, check with `df` that the disks are as full as TiKV counts. {setting} If the file system compresses instead, TiKV does not count the saving.',
+  ),
+  alsoGc: tr('Also check with `pd-ctl service-gc-safepoint` that GC advances.'),
   gc: tr(
     'Before you buy, check with `pd-ctl service-gc-safepoint` that GC advances. Old versions take space.',
   ),
@@ -34,18 +39,22 @@ export function diskContentsOf(
   const trial = otherFiles === 'large' ? withoutOtherFiles(described, horizon) : undefined;
   const store =
     disk?.address ?? address ?? described.stores.find(({ node }) => node.role === 'tikv')?.node.id;
+  const off = compressionOffOf(described);
+  const enlarging = enlargingSettingsOf(described, disk?.sizeBytes ?? 0);
   const known = {
     ...(disk && { disk }),
     isTypical,
     otherFiles,
     ...(seen && { seen }),
-    settings: enlargingSettingsOf(described, disk?.sizeBytes ?? 0),
+    settings: off && enlarging.every(({ key }) => key !== off.key) ? [off, ...enlarging] : enlarging,
     ...(trial && { withoutOtherFiles: trial }),
   };
   if (store === undefined || !isUseMeasured(described)) return { ...known, next: [] };
   return {
     ...known,
-    unseen: message(otherFiles === 'unseen' && !isGuessNamed ? messages.both : messages.gc),
+    unseen: off
+      ? paragraph([message(messages.df, { setting: off.sentence }), message(messages.alsoGc)])
+      : message(otherFiles === 'unseen' && !isGuessNamed ? messages.both : messages.gc),
     next: [
       ...(otherFiles === 'small' ? [] : [otherFilesStep(described, store, trial?.isEnoughToday)]),
       gcStep(described),

@@ -8,12 +8,13 @@ import { physicalSheetOf } from '../../description/data';
 import type { Description } from '../../description/describe';
 import type { EnlargingSetting } from '../../results/size/disk-contents';
 import { printFactor, settingNames } from '../../results/size/space-settings';
-import { engineOf, spaceSettingsOf } from '../../sizing/engine';
+import { compressionOffKeyOf, engineOf, spaceSettingsOf } from '../../sizing/engine';
 import { minReserveShare, placeholderBytesOn, reserveSettingOf } from '../../sizing/reserve';
 import { typicalStoreSettings } from '../../sizing/typical-settings';
 
 const messages = {
   space: tr('Because of {settings}, the data takes up to {factor} times the space that it would by default.'),
+  off: tr('`{key}` turns TiKV’s compression off.'),
   gc: tr('`tidb_gc_life_time` keeps old versions for {time}.'),
   purge: tr('`{key}` lets the Raft log grow to {size}.'),
   reserve: tr('`{key}` takes {file} for the placeholder file, and keeps {size} free.'),
@@ -21,6 +22,12 @@ const messages = {
 
 /** A part that a setting has enlarged is named if it can take this share of the disk. */
 const notableShare = 0.02;
+
+/** Returns the setting that turns compression off. It is named even if the share of the data that it concerns is unknown. */
+export function compressionOffOf({ demand }: Description): Unrendered<EnlargingSetting> | undefined {
+  const key = compressionOffKeyOf(demand.subject);
+  return key === undefined ? undefined : { part: 'data', key, sentence: message(messages.off, { key }) };
+}
 
 /** Returns the settings of most stores that enlarge a part of a disk of `sizeBytes`, which is 0 if unknown. */
 export function enlargingSettingsOf(

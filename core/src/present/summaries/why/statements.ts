@@ -164,21 +164,27 @@ function verdictStatements(result: WhyResult, lead: Lead): Statement[] {
 
 /** Returns what fills the disks that are low on space. */
 function diskStatements({ diskContents, now, outcome, symptoms = [] }: WhyResult): Statement[] {
-  if (diskContents === undefined || now) return [];
+  if (diskContents === undefined) return [];
   const { seen, otherFiles, withoutOtherFiles, settings, unseen } = diskContents;
   const isHeadline =
     otherFiles === 'large' && outcome.decidedBy === 'scheduling' && outcome.status === 'warning';
   const isSaid = symptoms.length === 0 ? isHeadline : symptoms.some(({ what }) => what === 'disk-use');
   const why = { part: 'why', rank: 'main' } as const;
+  // In an outage, only the settings that enlarge the data matter, because a step may drop tables.
+  const named = settings.flatMap(({ part, key, sentence }) =>
+    statementsOf(
+      { id: 'disk-setting', topic: `settings:${key}`, ...why },
+      (!now || part === 'data') && sentence,
+    ),
+  );
+  if (now) return named;
   return [
     ...statementsOf(
       { id: 'disk-contents', topic: 'disks:contents', ...why },
       seen && !isSaid && message(messages.sentence, { due: seen }),
     ),
     ...statementsOf({ id: 'other-files', topic: 'disks:other-files', ...why }, withoutOtherFiles?.sentence),
-    ...settings.flatMap(({ key, sentence }) =>
-      statementsOf({ id: 'disk-setting', topic: `settings:${key}`, ...why }, sentence),
-    ),
+    ...named,
     // The steps have the same commands.
     ...statementsOf(
       { id: 'disk-unseen', topic: 'disks:unseen', part: 'why' },

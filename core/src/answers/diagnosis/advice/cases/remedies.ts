@@ -5,6 +5,7 @@
 import { atLeast } from '../../../../base/facts/versions';
 import { message, type Template, tr } from '../../../../base/messages/message';
 import type { Command } from '../../../actions/action';
+import { diskUsage } from '../../../actions/measuring/disk-commands';
 import { mysqlCommand } from '../../../actions/mysql';
 import { pdCommand } from '../../../actions/pd-ctl';
 import { addScheduler, evictLeaders, removeScheduler, setStoreWeight } from '../../../actions/pd-scheduling';
@@ -153,12 +154,19 @@ export const adviseOnSlowStores = adviserFor({
 const largestTables =
   'SELECT table_schema, table_name, data_length + index_length AS bytes FROM information_schema.tables ORDER BY bytes DESC LIMIT 10';
 
-/** Advises dropping tables on a full disk. That is quicker than adding space, which `room.ts` advises next. */
-export const adviseOnFullDisks = adviserFor({
+/** TiKV counts its capacity less the length of its files as free, even if the disk has more. Source: pingcap/tidb#58445. */
+const adviseComparingWithDf = adviserFor({
   reason: 'disk-full',
-  title: tr(
-    'Drop or truncate unused tables. Only the reserve space is left on {stores}, so other writes are refused.',
+  title: tr('Check with `df` on {stores} that the disk is really full.'),
+  commands: ({ stores }, trouble) => stores.slice(0, 1).map((id) => diskUsage(trouble, id)),
+  warning: tr(
+    'TiKV counts neither the space that a file system saves by compression, nor any beyond `raftstore.capacity`.',
   ),
+});
+
+const adviseDroppingTables = adviserFor({
+  reason: 'disk-full',
+  title: tr('Only if `df` agrees, drop or truncate unused tables. TiKV still accepts that on a full disk.'),
   commands: (_, { tidbAddress }) => [
     mysqlCommand(tidbAddress, largestTables),
     mysqlCommand(tidbAddress, `DROP TABLE \${DATABASE}.\${TABLE}`),
@@ -167,6 +175,12 @@ export const adviseOnFullDisks = adviserFor({
     'Do not delete data files or space_placeholder_file. GC frees the space after tidb_gc_life_time.',
   ),
 });
+
+/** Advises dropping tables on a full disk. That is quicker than adding space, which `room.ts` advises next. */
+export const adviseOnFullDisks: Adviser = (context) => [
+  ...adviseComparingWithDf(context),
+  ...adviseDroppingTables(context),
+];
 
 /** Advises adding a Kubernetes Node if there is no room for the Pods that replace failed stores. */
 export const adviseOnPendingFailover = adviserFor({
