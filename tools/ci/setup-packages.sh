@@ -11,7 +11,7 @@ declare -A packages=(
   # code-server builds native modules when it is installed.
   [editor]="$browser libkrb5-dev libx11-dev libxkbfile-dev libsecret-1-dev pkg-config make g++ python3"
   [neovim]=neovim
-  [shell]='shellcheck dash'
+  [shell]='shellcheck dash zsh'
   [import]='prometheus mariadb-server'
   [windows]='wine wine64'
 )

@@ -89,7 +89,7 @@ describe('a phase of .ci/run that needs system packages', () => {
     });
 
   for (const [phase, present, missing] of [
-    ['shell', 'dash', 'shellcheck'],
+    ['shell', 'dash zsh', 'shellcheck'],
     ['browser', 'fc-list', 'chromium-headless-shell'],
     ['browser', 'chromium', 'fonts-inter fonts-jetbrains-mono fonts-noto-cjk'],
     ['editor', 'chromium fc-list pkg-config python3', 'make g++'],
@@ -102,7 +102,7 @@ describe('a phase of .ci/run that needs system packages', () => {
     });
 
   for (const [phase, present] of [
-    ['shell', 'shellcheck dash'],
+    ['shell', 'shellcheck dash zsh'],
     ['browser', 'chromium fc-list'],
     ['import', 'prometheus promtool mariadbd mariadb mariadb-admin mariadb-install-db mysqldump'],
   ] as const)

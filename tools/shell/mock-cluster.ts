@@ -1,9 +1,10 @@
 /**
- * Stands in for a running cluster in a shell: pd-ctl, TiUP, curl and sleep become functions. The state is a set of empty
- * files in the current folder, because a pipeline runs in a subshell. The file `log` records each change.
+ * Stands in for a running cluster: one script of sh plays TiUP, pd-ctl, kubectl and curl. Its state is a set of files in
+ * the current folder, and the file `log` records each change.
  *
- * `off-ID` is a stopped server, `lost-ID` one that does not start again, and `evicted-N` an evicted store. A test adds
- * `behind-N`, `busy-N`, `pinned` (no leader moves), `async` (DR auto-sync) or `no-pd`.
+ * `off-ID` is a stopped server, `lost-ID` one that does not start again, `evicted-N` an evicted store, and `paused` the
+ * pause of TiDB Operator. A test adds `behind-N`, `busy-N`, `pinned` (no leader moves), `async` (DR auto-sync), `no-pd` or
+ * `new-pd` (no schedulers yet). With `fragile`, each new change kills the shell whose process is in the file `pid`.
  */
 
 export interface MockServer {
@@ -14,7 +15,7 @@ export interface MockServer {
   readonly address: string;
 }
 
-/** Returns the functions. The stores are numbered from 1, and each list in `regions` has the stores of one Region. */
+/** Returns the script, which acts as the program that it is named after. The stores are numbered from 1, and each list in `regions` has the stores of one Region. */
 export function mockCluster(servers: readonly MockServer[], regions: readonly (readonly number[])[]): string {
   const stores = servers.filter(({ role }) => role === 'tikv' || role === 'tiflash');
   const members = servers.filter(({ role }) => role === 'pd');
@@ -22,13 +23,13 @@ export function mockCluster(servers: readonly MockServer[], regions: readonly (r
     `for server in ${some.map(({ id, role, address }, at) => `'${id} ${role} ${address} ${at + 1}'`).join(' ')}; do
       set -- $server; ${body}
     done`;
-  return String.raw`
+  return String.raw`#!/bin/sh
 set -f
 is() { [ -e "$1" ]; }
-note() { echo "$*" >>log; }
-[ -e leader ] || { echo '${members[0]?.id}' >leader; echo 30m0s >down-time; : >log; }
-# The longest wait counts its rounds in this variable. Skipping some keeps a time-out short.
-sleep() { polls=$((${'$'}{polls:-0} + 29)); }
+note() {
+  if is fragile && ! grep -qxF "$*" log; then kill -KILL "$(cat pid)"; fi
+  echo "$*" >>log
+}
 curl() { if is async; then echo '"state": "async"'; else echo '"state": "sync"'; fi; }
 mock_regions() {
   printf '{"count":${regions.length},"regions":['
@@ -59,7 +60,7 @@ mock_pd() {
       if is evicted-$4 && ! is pinned; then leaders=0; fi
       printf '"id": %s,\n"address": "%s",\n"state_name": "%s"\n"leader_count": %s,\n"is_busy": %s,\n' $4 "$3" $state $leaders $busy`,
     )} ;;
-    'scheduler show') echo '['; ${each(stores, `if is evicted-$4; then echo '"evict-leader-scheduler"'; fi`)} ;;
+    'scheduler show') echo '['; if is new-pd; then return; fi; echo '"balance-leader-scheduler"'; ${each(stores, `if is evicted-$4; then echo '"evict-leader-scheduler"'; fi`)} ;;
     'scheduler config '*) echo '{'; ${each(stores, String.raw`if is evicted-$4; then echo "\"$4\": ["; fi`)} ;;
     'scheduler add '*) : >evicted-$4; note "evict $4"; echo 'Success!' ;;
     'scheduler remove '*) rm evicted-${'$'}{3##*-} && note "return ${'$'}{3##*-}" && echo 'Success!' ;;
@@ -70,11 +71,23 @@ mock_pd() {
 }
 tiup() {
   case $1/$2 in
+    */display) [ "$3" = shop ] || return; ${each(servers, `if is "off-$1"; then up=Down; else up=Up; fi; echo "$1 $2 host 1/2 linux/x86_64 $up - /deploy"`)} ;;
     ctl:*) url=$4; shift 4; while [ "$1" != "${'$'}{1#--}" ]; do shift 2; done; mock_pd "${'$'}{url#*//}" "$@" ;;
-    */display) ${each(servers, `if is "off-$1"; then up=Down; else up=Up; fi; echo "$1 $2 host 1/2 linux/x86_64 $up - /deploy"`)} ;;
-    *) note "$2 $5"; verb=$2; IFS=,; set -- $5; unset IFS
-      for id; do if [ "$verb" = stop ]; then : >"off-$id"; elif ! is "lost-$id"; then rm -f "off-$id"; fi; done ;;
+    *) [ "$3" = shop ] || return; verb=$2 ids=$5; IFS=,; set -- $5; unset IFS
+      for id; do if [ "$verb" = stop ]; then : >"off-$id"; elif ! is "lost-$id"; then rm -f "off-$id"; fi; done
+      note "$verb $ids" ;;
   esac
 }
+kubectl() {
+  case $* in
+    exec*) pod=$4; shift 6; mock_pd "$pod" "$@" ;;
+    'get pod'*) ${each(servers, `if is "off-$1"; then up=False; else up=True; fi; echo "$1 shop $2 node $up <none>"`)} ;;
+    get*) if is paused; then echo 'paused is true'; fi ;;
+    patch*true*) : >paused; note pause ;;
+    patch*) rm -f paused; note resume ;;
+    delete*) shift 4; while [ "$1" = "${'$'}{1#--}" ]; do pods="$pods $1"; shift; done; note "restart$pods" ;;
+  esac
+}
+"${'$'}{0##*/}" "$@"
 `;
 }

@@ -1,13 +1,8 @@
 /** `npm run test:shell`: the commands of `maintenance` run in real shells against a mock, as one pasted block. */
 
 import { strict as assert } from 'node:assert';
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { hostPort } from '#core/answers/actions/shell';
 import { scriptsOf, tiupCluster, wavesOf } from '../../core/test/answers/maintenance/waves-of';
-import { mockCluster } from './mock-cluster';
+import { MockSite, type Shell, shells, tiupServers } from './mock-site';
 
 interface Trial {
   /** The mock's files at the start. */
@@ -19,34 +14,21 @@ interface Trial {
   readonly down?: readonly string[];
   readonly stop?: readonly string[];
   readonly minutes?: number;
+  /** The variables of the shell. */
+  readonly names?: object;
   readonly edit?: (script: string) => string;
 }
 
 /** Returns the changes that the commands make to machines that each run PD, TiDB and TiKV. */
-function changesIn(shell: string, trial: Trial): string[] {
+function changesIn(shell: Shell, trial: Trial): string[] {
   const { state = {}, meanwhile = '', hosts = ['a', 'b', 'c'], minutes = 15, edit = (text) => text } = trial;
-  const servers = hosts.flatMap((host) =>
-    Object.entries({ pd: 2379, tidb: 4000, tikv: 20160 }).map(([role, port]) => {
-      const id = hostPort(`${host}:${port}`);
-      return { id, role, address: id };
-    }),
-  );
   const waves = wavesOf(tiupCluster(hosts, trial.settings), { ...trial, forMs: minutes * 60_000 });
   const steps = scriptsOf(waves);
   const stopped = steps.findIndex((script) => script.includes('--yes'));
-  const script = [
-    mockCluster(servers, [hosts.map((_, at) => at + 1)]),
-    ...Object.entries(state).map(([name, text]) => `echo '${text}' >'${name}'`),
-    ...steps.toSpliced(stopped + 1, 0, meanwhile).map(edit),
-  ];
-  const cwd = mkdtempSync(join(tmpdir(), 'regionwise-waves-'));
-  try {
-    writeFileSync(join(cwd, 'script'), script.join('\n'));
-    spawnSync(shell, ['script'], { cwd, env: { PATH: process.env.PATH, CLUSTER: 'shop' }, stdio: 'ignore' });
-    return readFileSync(join(cwd, 'log'), 'utf8').split('\n').filter(Boolean);
-  } finally {
-    rmSync(cwd, { recursive: true });
-  }
+  return new MockSite(tiupServers(hosts), state).during((site) => {
+    site.paste(shell, steps.toSpliced(stopped + 1, 0, meanwhile).map(edit), trial.names);
+    return site.changes;
+  });
 }
 
 const stop = (host: string) => [`stop ${host}:2379`, `stop ${host}:4000,${host}:20160`];
@@ -92,12 +74,24 @@ describe('the commands of maintenance under TiUP', function () {
     ['stop no more while a store is busy', { meanwhile: ': >busy-1' }, stuck],
     [
       'stop no more if the wait of the former wave was skipped',
-      { edit: (text) => text.replace(/(start \S+ -N a:\S+) &&.*/s, '$1') },
+      { edit: (text) => text.replace(/(start \S+ -N a:.*?) &&.*/s, '$1') },
       stuck,
     ],
     ['stop nothing beside a silent store', { ...onlyA, state: { 'off-c:20160': '' } }, [start('a')]],
     ['stop nothing beside an unhealthy PD', { ...onlyA, state: { 'off-c:2379': '' } }, [start('a')]],
     ['stop nothing beside a pending peer', { ...onlyA, state: { 'behind-3': '' } }, [start('a')]],
+    ['change nothing without a cluster name', { minutes: 45, names: {} }, []],
+    ['change nothing under a wrong name', { ...onlyA, minutes: 45, names: { CLUSTER: 'other' } }, []],
+    [
+      'stop nothing while a new PD leader hides the evictions',
+      { ...onlyA, state: { 'new-pd': '' } },
+      [start('a')],
+    ],
+    [
+      'leave an eviction that the plan has not seen',
+      { ...onlyA, state: { 'evicted-1': '' } },
+      wave('a', 1, 'b').slice(1, -1),
+    ],
     ['stop nothing if PD does not answer', { ...onlyA, state: { 'no-pd': '' } }, [start('a')]],
     [
       'stop nothing if TiUP does not know a node',
@@ -141,8 +135,9 @@ describe('the commands of maintenance under TiUP', function () {
     ],
     ['stop no more until DR auto-sync is sync again', { settings: drAutoSync, meanwhile: ': >async' }, stuck],
   ];
-  // The shells take turns, and both run the first row.
+  // The shells take turns, but all run the first row, and those that depend on a variable.
+  const all = Object.keys(shells) as Shell[];
   for (const [at, [name, trial, changes]] of rows.entries())
-    for (const shell of at === 0 ? ['bash', 'dash'] : [at % 2 === 0 ? 'bash' : 'dash'])
+    for (const shell of all.filter((_, index) => at === 0 || trial.names || at % all.length === index))
       it(`${name}, in ${shell}`, () => assert.deepEqual(changesIn(shell, trial), changes));
 });

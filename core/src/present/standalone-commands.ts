@@ -42,8 +42,12 @@ export function withOwnSetup<Step extends Script>(
   for (const step of steps) {
     for (const definition of step.setup ?? []) known.set(nameOf(definition), definition);
     if (shown !== 'each' && !shown.includes(step)) continue;
-    const setup = usedBy(step.commands, [...known.values()]).filter(
-      (one) => printed.get(nameOf(one)) !== one,
+    // A step may define what only later steps use, so that all definitions stand in one block.
+    const used = usedBy(step.commands, [...known.values()]);
+    const setup = [...known.values()].filter(
+      (one) =>
+        (used.includes(one) || (shown !== 'each' && step.setup?.includes(one))) &&
+        printed.get(nameOf(one)) !== one,
     );
     if (shown !== 'each') for (const definition of setup) printed.set(nameOf(definition), definition);
     copies.set(step, { ...step, setup });

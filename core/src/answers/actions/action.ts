@@ -44,6 +44,8 @@ export interface ClusterAccess {
   readonly sshLogin?: SshLogin | undefined;
   /** The nodes that are down already. The checks of a planned stop count them as absent, and do not wait for them. */
   readonly down?: readonly NamedNode[];
+  /** PD's ids of the stores whose leaders are evicted already. A planned stop accepts those evictions, and leaves them. */
+  readonly evictedStores?: readonly number[];
   /** The flags of `kubectl get pod` that together list all Pods of the cluster. */
   readonly podQueries?: readonly string[];
 }

@@ -80,10 +80,15 @@ const functionsFor = remembered((access: ClusterAccess) =>
     written: once(() => {
       const text = localized((language) => {
         const lines = body(access, language).map((line) => `  ${sanitizeLine(line)}`);
-        return [`${name}() { # ${translate(about, language)}`, ...lines, '}'].join('\n');
+        // An interactive zsh would run a comment as a command, so the description is an argument of `:`.
+        return [`${name}() { : ${shellWord(translate(about, language))}`, ...lines, '}'].join('\n');
       });
       const english = render(text, 'en');
-      return { text, calls: new Set(wordsCalledBy(english)), variables: variablesIn([english]) };
+      return {
+        text,
+        calls: new Set(wordsCalledBy(english.replace(/.*\n/, ''))),
+        variables: variablesIn([english]),
+      };
     }),
   })),
 );
@@ -108,6 +113,7 @@ function definitionsOf({ commands, access }: CommandBlock): Map<string, Wording>
 function variableLine(name: string, access: ClusterAccess): Wording {
   const { pdAddress = '', version, platform } = access;
   if (name === 'DOWN') return sanitizeLine(`DOWN=${downWord(access)}`);
+  if (name === 'EVICTED') return `EVICTED=${shellWord(access.evictedStores?.join(',') ?? '')}`;
   const pdVariable = access.operator === 'v2' ? access.podVariables?.get(pdAddress) : undefined;
   if (name === 'PD' && pdVariable !== undefined) return `PD="\${${pdVariable}:?}"`;
   const pdMember = platform === 'kubernetes' ? pdPodName(access) : hostPort(pdAddress);
@@ -145,16 +151,6 @@ export function sharedSetup(blocks: readonly CommandBlock[]): {
     setup: [...sharedLines(false), ...sharedLines(true)],
     commands: divided.map(({ commands }) => commands),
   };
-}
-
-/** Works like `sharedSetup`, but gives each shared line to the first block that needs it. */
-export function setupInOrder(blocks: readonly CommandBlock[]): { setup: Wording[]; commands: Wording[] }[] {
-  const defined = new Set<string>();
-  return dividedDefinitions(blocks).map(({ shared, commands }) => {
-    const setup = shared.flatMap(([name, line]) => (defined.has(name) ? [] : line));
-    for (const [name] of shared) defined.add(name);
-    return { setup, commands };
-  });
 }
 
 /** Returns for each block the definitions on which all blocks agree, and its commands below the other definitions. */

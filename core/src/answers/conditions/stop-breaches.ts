@@ -27,8 +27,6 @@ export interface AfterStop {
   readonly behind: readonly Node[];
   /** True if DR auto-sync leaves the state `sync`. */
   readonly leavesSync: boolean;
-  /** True if the rules let no other voter lead some Regions of the stopped stores. */
-  readonly pinsLeaders: boolean;
   readonly companions: readonly Unrendered<CompanionLoss>[];
   readonly cpu: Wave['cpu'];
 }
@@ -42,7 +40,6 @@ export interface StopBreach extends Pick<Breach, 'status' | 'why' | 'guess'> {
 const messages = {
   changefeeds: tr('the changefeeds stop'),
   synchrony: tr('DR auto-sync turns asynchronous'),
-  leaders: tr('some leaders cannot move away first'),
   logFills: tr('the Raft log fills the disks of the other stores'),
   logMayFill: tr('the Raft log may fill other disks'),
 };
@@ -56,7 +53,7 @@ export function stopBreachesOf(
   stop: AfterStop,
   logFillsAt?: IntervalEnd,
 ): StopBreach[] {
-  const { loss, leavesSync, pinsLeaders, companions } = stop;
+  const { loss, leavesSync, companions } = stop;
   // The stopped stores keep their data.
   const ofLoss = breachesBeforeRepair(described, withFields(loss, { quorums: { ...loss.quorums, lost: 0 } }))
     // The verdict names an unchecked load among its assumptions.
@@ -76,7 +73,6 @@ export function stopBreachesOf(
     ...warning('synchrony', messages.synchrony, leavesSync),
     ...ofLoss,
     ...warning('changefeeds', messages.changefeeds, stopsChangefeeds),
-    ...warning('leader-moves', messages.leaders, pinsLeaders),
   ];
   return breaches.sort(worstStatusFirst);
 }

@@ -10,8 +10,8 @@ import type { Node } from '../../model/description/nodes';
 import type { ConditionName } from '../../model/results/outcome';
 import { busyShare } from '../../model/results/overload';
 import { linkWords } from '../conditions/busy-link';
-import type { StopBreach } from '../conditions/stop-breaches';
 import { storesOf } from './machines';
+import type { StopObstacle } from './obstacles/obstacle';
 import type { JudgedStop, StopJudge } from './stops';
 
 /** The frames for a clause: about the stop in question, two waves as one, the planned waves, and no stop at all. */
@@ -40,9 +40,6 @@ const consequences: Partial<Record<ConditionName, Template>> = {
   ),
   tiflash: tr('Some data then has no TiFlash node to serve it. Transactions go on.'),
   changefeeds: tr('No TiCDC is left. The changefeeds go on from their checkpoints when one is back.'),
-  'leader-moves': tr(
-    'The placement rules allow these Regions no other leader, so their requests wait for an election.',
-  ),
   disks: tr('The other stores keep the log for the stopped ones. How fast it grows is an estimate.'),
 };
 
@@ -80,9 +77,10 @@ const downIn = ({ down }: StopJudge, role: Role) => [...down].filter((node) => n
 export function harmOf(
   judge: StopJudge,
   stop: JudgedStop,
-  { what, status, cause, why }: StopBreach,
+  { what, status, cause, why, harm }: StopObstacle,
   frame: keyof typeof frames = 'stop',
 ): Message {
+  if (harm) return harm;
   if (what === 'writes' || frame === 'always') return message(frames.always, { why });
   if (status !== 'failed') return message(frames[frame], { why });
   if (cause === 'offline') return paragraph([offlineSentence(judge, stop), ...offlineCause(judge, stop)]);
@@ -96,7 +94,8 @@ export function harmOf(
 }
 
 /** Returns what a warning means for the user, for a screen whose headline names it. */
-export function consequenceOf({ after }: JudgedStop, { what }: StopBreach): Message | undefined {
+export function consequenceOf({ after }: JudgedStop, { what, harm }: StopObstacle): Message | undefined {
+  if (harm) return harm;
   const isDisk = what === 'load' && after.loss.load.busy[0]?.resource === 'disk-space';
   const template = isDisk ? lowSpace : consequences[what];
   return template && message(template, { limit: printShare(busyShare) });
@@ -129,8 +128,9 @@ function offlineCause(judge: StopJudge, { after }: JudgedStop): Message[] {
 export function cureOf(
   judge: StopJudge,
   { machines, after }: JudgedStop,
-  { what, cause }: StopBreach,
+  { what, cause, cure }: StopObstacle,
 ): Message {
+  if (cure) return cure.title;
   if (what === 'writes' || cause === 'unwritable') return message(cures.space);
   if (what === 'disks') return message(cures.shorter);
   if (what === 'links' && after.loss.link) return linkWords(after.loss.link).cure;

@@ -48,3 +48,8 @@ export function machinesOf(
 export function storesOf(machines: readonly MaintainedMachine[]): Node[] {
   return machines.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'tikv'));
 }
+
+/** Returns true if the machine is a Kubernetes Node that the steps drain. */
+export function isDrained({ kind, isWhole }: MaintainedMachine): boolean {
+  return kind === 'node' && isWhole;
+}

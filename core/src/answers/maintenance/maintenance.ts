@@ -24,6 +24,7 @@ import { storesOf } from './machines';
 import { namedParts } from './named-parts';
 import { maintenanceOutcome } from './outcome';
 import { maintenanceRemarks } from './remarks';
+import { sideStepsOf } from './side-steps';
 import { waveSteps } from './steps/steps';
 import { defaultStopMs, type JudgedStop, StopJudge } from './stops';
 import { type MaintenanceWork, precautionsOf } from './work';
@@ -90,7 +91,10 @@ function resultOf(findings: MaintenanceFacts): Unrendered<MaintenanceResult> {
     described,
     down: judge.down,
     forMs,
-    waves: findings.waves.map(({ machines, after }) => ({ machines, pinsLeaders: after.pinsLeaders })),
+    waves: findings.waves.map(({ machines, breaches }) => ({
+      machines,
+      pinsLeaders: breaches.some(({ what }) => what === 'leader-moves'),
+    })),
   };
   const steps = waveSteps(work);
   const waves = findings.waves.map((stop, index) => ({
@@ -114,7 +118,10 @@ function resultOf(findings: MaintenanceFacts): Unrendered<MaintenanceResult> {
     blocked: findings.blocked.flatMap((stop) => blockedMachineOf(judge, stop)),
     down,
     totalMs: sum(waves.map(({ ms }) => ms)),
-    next: kind === 'pod' ? [locationStep(commandTargetOf(described, []))] : [],
+    next: [
+      ...sideStepsOf(findings, work),
+      ...(kind === 'pod' ? [locationStep(commandTargetOf(described, []))] : []),
+    ],
     assumptions: [
       message(messages.waits, {
         stores: printDuration(waitsMs.stores),

@@ -10,6 +10,7 @@ import { guessNoteOf } from '../conditions/guesses';
 import { lossAssumptions, lossConditionsOf } from '../conditions/loss-checks';
 import { type StopBreach, worstStatusFirst } from '../conditions/stop-breaches';
 import type { MaintenanceFacts } from './findings';
+import type { StopObstacle } from './obstacles/obstacle';
 import type { JudgedStop } from './stops';
 
 const counted: Readonly<Record<MachineKind, Template>> = {
@@ -56,7 +57,7 @@ export function machinesName(names: readonly string[], kind: MachineKind): Messa
 /** A breach, with the stop that causes it. */
 export interface StopTrouble {
   readonly stop: JudgedStop;
-  readonly breach: StopBreach;
+  readonly breach: StopObstacle;
 }
 
 /** Returns the stops that decide the mark. */

@@ -15,6 +15,7 @@ import { provisoOf } from '../conditions/breaches';
 import { busiestLinkWords } from '../conditions/busy-link';
 import { unknownLocation } from '../survive/unknown-location';
 import { domainOfStop, levelOfWaves, type MaintenanceFacts } from './findings';
+import { handoverSentence } from './handover';
 import { consequenceOf, cureOf, harmOf } from './harm';
 import { storesOf } from './machines';
 import { decidingStops, machinesName, type StopTrouble, troublesOf } from './outcome';
@@ -80,6 +81,10 @@ export function maintenanceRemarks(findings: MaintenanceFacts, precautions: Prec
     ...reasonRemarks(findings, worst),
     ...splitRemarks(findings),
     ...cpuRemarks(findings, worst),
+    ...rows(
+      { id: 'handover', topic: 'leaders', part: 'why' },
+      handoverSentence(judge.described, storesOf(waves.flatMap(({ machines }) => machines))),
+    ),
     ...blockedRemarks(findings),
     ...todo(
       'locate',
@@ -228,10 +233,13 @@ function cpuRemarks({ together, waves }: MaintenanceFacts, worst: StopTrouble | 
 function blockedRemarks({ judge, named, blocked, kind, machines, already, waves }: MaintenanceFacts): Row[] {
   const explained = blocked.flatMap((stop) => {
     const [breach] = stop.breaches;
-    // A link has one cure for all stops, which is a step of its own.
-    return breach ? { stop, breach, cure: breach.what !== 'links' && cureOf(judge, stop, breach) } : [];
+    // A link has one cure for all stops. That is a step of its own, as is the cure of an obstacle.
+    const hasStep = breach?.what === 'links' || breach?.cure !== undefined;
+    return breach ? { stop, breach, cure: !hasStep && cureOf(judge, stop, breach) } : [];
   });
-  const groups = [...groupBy(explained, ({ cure }) => (cure ? wordingKey(cure) : '')).values()];
+  const groups = [
+    ...groupBy(explained, ({ cure, breach }) => (cure ? wordingKey(cure) : breach.what)).values(),
+  ];
   const isInHeadline =
     already !== undefined || (blocked.length === 1 && (named.length === 0 || machines.length === 1));
   return groups.flatMap((group, index) => {

@@ -8,7 +8,7 @@ import type { Node } from '../../model/description/nodes';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import type { IntervalEnd } from '../../model/sizing/intervals';
 import { atMeasuredQps } from '../conditions/measured-load';
-import { type AfterStop, type StopBreach, statedLoadsOf, stopBreachesOf } from '../conditions/stop-breaches';
+import { type AfterStop, statedLoadsOf, stopBreachesOf, worstStatusFirst } from '../conditions/stop-breaches';
 import type { Models } from '../judge/after-loss';
 import { mayLoseQuorum } from '../judge/after-loss';
 import { suspectStoresOf } from '../judge/behind/lagging-peers';
@@ -17,6 +17,10 @@ import { survivalModels } from '../judge/model';
 import { afterStop, lossByStop, stopDomainOf } from '../judge/planned/after-stop';
 import { logFillTestOf } from '../size/verdict/outage-room';
 import type { MaintainedMachine } from './machines';
+import { budgetObstacleOf } from './obstacles/budgets';
+import { leaderObstacleOf } from './obstacles/leaders';
+import { leftoverObstaclesOf } from './obstacles/leftovers';
+import type { StopObstacle } from './obstacles/obstacle';
 
 /** The time that a machine stays off, unless the user says otherwise. */
 export const defaultStopMs = 15 * 60_000;
@@ -26,7 +30,7 @@ export interface JudgedStop {
   readonly machines: readonly MaintainedMachine[];
   readonly status: OutcomeStatus;
   /** The worst comes first. */
-  readonly breaches: readonly StopBreach[];
+  readonly breaches: readonly StopObstacle[];
   readonly after: AfterStop;
   /** The measured or stated loads of 80 % and more. */
   readonly loads: ReadonlyMap<string, number>;
@@ -139,7 +143,14 @@ export class StopJudge {
     { loss, logFillsAt }: SharedState,
   ): JudgedStop {
     const after = afterStop(this.models, stopped, domain, loss, this.down);
-    const breaches = stopBreachesOf(this.described, after, logFillsAt);
+    const breaches = [
+      ...stopBreachesOf(this.described, after, logFillsAt),
+      leaderObstacleOf(this.models, domain) ?? [],
+      budgetObstacleOf(this.described, machines, this.down) ?? [],
+      ...leftoverObstaclesOf(this.described, stopped.nodes),
+    ]
+      .flat()
+      .sort(worstStatusFirst);
     const loads = statedLoadsOf(this.described, after);
     return { machines, status: breaches[0]?.status ?? 'ok', breaches, after, loads };
   }

@@ -7,6 +7,7 @@ import { append, groupBy } from '../../base/collections/maps';
 import type { Role } from '../../base/facts/roles';
 import { isBeyond } from '../../model/capacity/usage';
 import { atLikelyLocation, domainOf, type Node } from '../../model/description/nodes';
+import { disruptionBudgetsOf } from '../../model/description/pods/disruption-budgets';
 import type { ConditionName } from '../../model/results/outcome';
 import { busyShare } from '../../model/results/overload';
 import { lagOf, suspectStoresOf } from '../judge/behind/lagging-peers';
@@ -209,7 +210,7 @@ class WavePacker {
     );
   }
 
-  /** A shape has the roles of the nodes, and the rules that may use their stores. The load depends on the hardware too. */
+  /** A shape has the roles of the nodes, and the rules and budgets that cover them. The load depends on the hardware too. */
   private keyOf(machines: readonly MaintainedMachine[], kind: 'shape' | 'equivalence'): string {
     const keys = this.keyCache.get(machines) ?? { shape: this.shapeOf(machines) };
     this.keyCache.set(machines, keys);
@@ -218,8 +219,11 @@ class WavePacker {
   }
 
   private shapeOf(machines: readonly MaintainedMachine[]): string {
+    const budgets = disruptionBudgetsOf(this.judge.described);
+    const keyOf = (node: Node) =>
+      `${node.role}${this.judge.ruleKeyOf(node)}${budgets.map(({ nodes }) => Number(nodes.has(node)))}`;
     return machines
-      .flatMap(({ nodes }) => nodes.map((node) => `${node.role}${this.judge.ruleKeyOf(node)}`))
+      .flatMap(({ nodes }) => nodes.map(keyOf))
       .sort()
       .join();
   }

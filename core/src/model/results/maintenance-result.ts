@@ -26,7 +26,7 @@ export interface MaintenanceResult extends Warned, Remarked {
   /** The machines that are down already. They are in no wave. */
   readonly down: readonly string[];
   readonly totalMs: number;
-  /** The steps that settle what the files leave open. */
+  /** The steps outside the waves. They settle what the files leave open, cure an obstacle, or undo what an earlier job left. */
   readonly next: readonly NextStep[];
   readonly assumptions: readonly Words[];
 }

@@ -25,7 +25,7 @@ export interface NextStep {
   readonly procedure?: RecoveryProcedure;
   /** True if the step keeps the cluster safe or undoes a setting, so that no screen may leave it out. */
   readonly isVital?: true;
-  /** Set for the steps about a cut in the network. A step for `beforehand` prevents the trouble the next time. */
+  /** Set for the steps about a cut in the network, and for those that come before planned work. A step for `beforehand` prevents the trouble the next time. */
   readonly when?: 'now' | 'beforehand';
   /** The edit of `compare` that makes the step's change in the files. */
   readonly edit?: string;

@@ -33,7 +33,7 @@ const rows: readonly Row[] = [
     'TiUP gets ids with ports, and none of its own flags for leaders',
     three,
     'a',
-    ['-N a:2379 --yes', '-N a:4000,a:20160 --yes', 'until_caught_up', 'scheduler remove'],
+    ['-N a:2379 --yes', '-N a:4000,a:20160 --yes', '--wait-timeout', 'until_caught_up', 'end_eviction'],
     ['--evict-leaders', '--restore-leaders', 'max-store-down-time'],
   ],
   ['services start at boot', three, 'a', ['tiup cluster disable']],
@@ -47,6 +47,12 @@ const rows: readonly Row[] = [
     ['servers=f:9000', 'stores=f:3930'],
     ['The leaders then return'],
   ],
+  [
+    'connections to Pods break too',
+    local,
+    'machine=orders-tidb-0',
+    ['Connections to the stopped servers break'],
+  ],
   ['TLS reaches pd-ctl', `${three}global: { enable_tls: true }`, 'a', ['-u https://', '--cacert']],
   [
     'TiDB Operator 1 is paused first, and its annotation is not used',
@@ -55,7 +61,7 @@ const rows: readonly Row[] = [
     [
       '"paused":true',
       'is true',
-      'evict_leaders',
+      'evict_leaders all',
       'delete pod',
       'No Node is drained',
       'may_stop',
@@ -64,10 +70,10 @@ const rows: readonly Row[] = [
     ['annotate', 'kubectl drain', '--grace-period'],
   ],
   [
-    'a paused TidbCluster stays paused',
+    'a paused TidbCluster stays paused, and each wave checks that',
     withSpec('  paused: true'),
     'machine=orders-tikv-0',
-    [],
+    ['is true', 'delete pod'],
     ['"paused"'],
   ],
   [
@@ -88,10 +94,10 @@ const rows: readonly Row[] = [
     twoClusters,
     'machine=west-tikv-0',
     [
-      'CONTEXT_EAST} -n east tidbcluster east',
-      'CONTEXT_WEST} -n west tidbcluster west',
       'instance=east',
       'instance=west',
+      'CONTEXT_EAST} -n east tidbcluster east',
+      'CONTEXT_WEST} -n west tidbcluster west',
       'CONTEXT_WEST} -n west west-tikv-0',
     ],
   ],
@@ -113,12 +119,15 @@ describe('the steps of a wave', () => {
       for (const part of lacks) assert.ok(!text.includes(part), `“${part}” is in:\n${text}`);
     });
 
-  it('define each function once, and name a PD that stays up in each step', () => {
+  it('define all functions in a step that changes nothing, and name a PD that stays up in each step', () => {
     const waves = wavesOf(three);
-    const defined = scriptsOf(waves).flatMap((script) => script.match(/^\w+\(\)/gm) ?? []);
-    assert.deepEqual(defined, [...new Set(defined)]);
+    const [first, ...others] = scriptsOf(waves);
+    assert.match(first ?? '', /\n}\ncluster_answers$/);
+    assert.doesNotMatch(others.join('\n'), /^\w+\(\)|#/m);
     assert.deepEqual(
-      waves.map(({ steps }) => steps.flatMap(({ commands }) => commands.slice(0, 1))),
+      waves.map(({ steps }) =>
+        steps.flatMap(({ commands }) => commands.filter((one) => one.startsWith('PD='))),
+      ),
       ['b', 'a', 'a'].map((host) => [`PD=${host}:2379`, `PD=${host}:2379`]),
     );
   });

@@ -4,7 +4,7 @@ import { strict as assert } from 'node:assert';
 import type { MaintenanceRequest } from '#core/answers/maintenance/maintenance';
 import { render } from '#core/base/messages/message';
 import { maintenance } from '#core/commands/maintenance';
-import type { Wave } from '#core/model/results/maintenance-result';
+import type { MaintenanceResult, Wave } from '#core/model/results/maintenance-result';
 import { type Files, inputFiles } from '../change/written';
 
 /** Returns a topology in which each machine runs PD, TiDB and TiKV. `settings` are further lines for PD. */
@@ -24,12 +24,17 @@ ${hosts.map((host, at) => `  - { host: "${host}", config: { server.labels: { hos
 `;
 }
 
-export function wavesOf(files: Files, request: Omit<MaintenanceRequest, 'language'> = {}): readonly Wave[] {
-  const { stop, down, forMs } = request;
+type Request = Omit<MaintenanceRequest, 'language'>;
+
+export function maintenanceOf(files: Files, { stop, down, forMs }: Request = {}): MaintenanceResult {
   const answer = maintenance(inputFiles(files), { language: 'en', stop, down, forMs });
-  if (!answer.ok) assert.fail(render(answer.problem, 'en'));
-  assert.ok(answer.result.waves.length > 0, JSON.stringify(answer.result.blocked));
-  return answer.result.waves;
+  return answer.ok ? answer.result : assert.fail(render(answer.problem, 'en'));
+}
+
+export function wavesOf(files: Files, request: Request = {}): readonly Wave[] {
+  const { waves, blocked } = maintenanceOf(files, request);
+  assert.ok(waves.length > 0, JSON.stringify(blocked));
+  return waves;
 }
 
 /** Returns the setup and the commands of each step as one text. */

@@ -4,7 +4,7 @@ import type { Language, Template } from '../../../base/messages/message';
 import type { ClusterAccess } from '../action';
 
 export interface ShellFunction {
-  /** The comment beside the function's name. */
+  /** The description beside the function's name. */
   readonly about: Template;
   readonly body: (access: ClusterAccess, language: Language) => string[];
 }

@@ -4,25 +4,18 @@ import { tr } from '../../../base/messages/message';
 import type { ShellFunctions } from '../functions/shell-function';
 import { execInPdPod, pdUrl, tlsFlags } from '../pd-ctl';
 import { accessForPod } from '../pods';
-import { complaint } from './row-functions';
+import { complaint, stopRefusals } from './refusals';
 
 const messages = {
+  answers: tr('fails unless the cluster answers under this name'),
   mayStop: tr('takes servers, PD members and stores; fails unless the cluster can spare them now'),
   servers: tr('fails unless all other servers are up'),
-  serverDown: tr('This server is not up:'),
   unplanned: tr(
     'This Pod has moved to a Node of the wave. List the Pods again, and plan the remaining Nodes:',
   ),
   noneLeft: tr('No Pod of this role would be left:'),
   members: tr('fails unless all other PD members are healthy, and are a majority'),
-  memberDown: tr('This PD member is not healthy:'),
-  noPdMajority: tr('PD would have no majority.'),
   stores: tr('fails unless all other stores are Up, and each Region keeps a majority without these'),
-  storeDown: tr('This store is not ready:'),
-  stillEvicted: tr(
-    'The leaders of this store are still evicted. Finish its wave, or remove its evict-leader-scheduler:',
-  ),
-  noMajority: tr('This Region would have no majority, and perhaps others too:'),
   noRegions: tr('PD did not list the Regions.'),
   caughtUp: tr(
     'fails unless PD is healthy, and these stores are Up, not busy, and have no pending or down peer',
@@ -35,6 +28,7 @@ const messages = {
 };
 
 export const checkFunctions: ShellFunctions = {
+  cluster_answers: { about: messages.answers, body: () => ["server_rows '' >/dev/null"] },
   may_stop: {
     about: messages.mayStop,
     body: ({ platform }) => [
@@ -45,7 +39,7 @@ export const checkFunctions: ShellFunctions = {
   servers_up: {
     about: messages.servers,
     body: ({ platform }, language) => {
-      const isDown = `$1 == "other" && $4 != "up" { ${complaint(messages.serverDown, language, '$2')} }`;
+      const isDown = `$1 == "other" && $4 != "up" { ${complaint(stopRefusals.serverDown.says, language, '$2')} }`;
       return platform === 'tiup'
         ? [
             `rows=$(server_rows "$1") && echo "$rows" | awk '$3 !~ /^(tidb|tiproxy|cdc|tso|scheduling)$/ { next }`,
@@ -62,19 +56,20 @@ export const checkFunctions: ShellFunctions = {
   },
   // A Region in a joint state needs a majority of its old voters, and one of its new voters (raft-rs, JointConfig).
   // An eviction ends only after its store has caught up, so one that remains shows an unfinished wave.
+  // A busy store counts as absent, as it does for the mark.
   stores_stay: {
     about: messages.stores,
     body: (_, language) => [
       'rows=$(store_rows "$1") || return',
       `{ echo "$rows"; for id in $(echo "$rows" | awk '$1 == "wave" { print $2 }'); do region_rows store "$id"; done; } | awk '`,
-      `  $1 == "other" && $3 != "Up" { ${complaint(messages.storeDown, language, '$2, $3')} }`,
-      `  $1 == "other" && $5 { ${complaint(messages.stillEvicted, language, '$2')} }`,
-      `  $1 == "wave" || $1 == "down" { absent[$2] = $1 } $1 == "failed" { ${complaint(messages.noRegions, language)} }`,
+      `  $1 == "other" && $3 != "Up" && $3 != "busy" { ${complaint(stopRefusals.storeDown.says, language, '$2, $3')} }`,
+      `  $1 == "other" && $5 && !$6 { ${complaint(stopRefusals.evicted.says, language, '$2')} }`,
+      `  $1 == "wave" || $1 == "down" || $3 == "busy" { absent[$2] = $1 } $1 == "failed" { ${complaint(messages.noRegions, language)} }`,
       '  $1 == "region" { before = after = votes = 0; for (i = 3; i <= NF; i++) { split($i, peer, ":")',
       '      if (peer[2] ~ /Learner|behind/) continue; if (absent[peer[1]] == "wave") votes = 1',
       '      vote = absent[peer[1]] || index($0, " " peer[1] ":behind") ? -1 : 1',
       '      if (peer[2] != "IncomingVoter") before += vote; if (peer[2] != "DemotingVoter") after += vote }',
-      `    if (votes && (before < 1 || after < 1) && !told++) { ${complaint(messages.noMajority, language, '$2')} } }`,
+      `    if (votes && (before < 1 || after < 1) && !told++) { ${complaint(stopRefusals.noMajority.says, language, '$2')} } }`,
       `  END { exit bad }'`,
     ],
   },
@@ -83,7 +78,7 @@ export const checkFunctions: ShellFunctions = {
     body: (_, language) => [
       `members_stay '' && rows=$(store_rows "$1") || return`,
       `{ echo "$rows"; region_rows check pending-peer; region_rows check down-peer; } | awk '$1 == "wave" { wave[$2 ":behind"] = 1 }`,
-      `  $1 == "wave" && $3 != "Up" { ${complaint(messages.storeDown, language, '$2, $3')} } $1 == "failed" { ${complaint(messages.noRegions, language)} }`,
+      `  $1 == "wave" && $3 != "Up" { ${complaint(stopRefusals.storeDown.says, language, '$2, $3')} } $1 == "failed" { ${complaint(messages.noRegions, language)} }`,
       '  $1 == "region" { for (i = 3; i <= NF; i++) if (($i in wave) && !seen[$2, $i]++) behind++ }',
       `  END { if (behind) { ${complaint(messages.behind, language, 'behind')} } exit bad }'`,
     ],
@@ -92,8 +87,8 @@ export const checkFunctions: ShellFunctions = {
     about: messages.members,
     body: (_, language) => [
       `rows=$(member_rows "$1") && echo "$rows" | awk '$1 != "wave" && $3 == "up" { left++ }`,
-      `  $1 == "other" && $3 != "up" { ${complaint(messages.memberDown, language, '$2')} }`,
-      `  END { if (left * 2 <= NR) { ${complaint(messages.noPdMajority, language)} } exit bad }'`,
+      `  $1 == "other" && $3 != "up" { ${complaint(stopRefusals.memberDown.says, language, '$2')} }`,
+      `  END { if (left * 2 <= NR) { ${complaint(stopRefusals.noPdMajority.says, language)} } exit bad }'`,
     ],
   },
   // pd-ctl has no command for this status.

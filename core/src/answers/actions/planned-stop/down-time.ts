@@ -10,3 +10,8 @@ export function longerDownTimeMs(forMs: number, presentMs: number): number | und
   if (wantedMs < presentMs) return undefined;
   return Math.ceil(Math.max(wantedMs, presentMs + 1) / tenMinutesMs) * tenMinutesMs;
 }
+
+/** Returns the arguments of pd-ctl that set the value. */
+export function setDownTime(ms: number): string {
+  return `config set max-store-down-time ${ms % 60_000 === 0 ? `${ms / 60_000}m` : `${ms / 1000}s`}`;
+}

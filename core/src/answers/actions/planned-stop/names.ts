@@ -3,6 +3,7 @@
 import { sanitizeLine } from '../../../base/messages/sanitize';
 import type { Instance } from '../../../input/cluster/cluster';
 import { storeAddressOf } from '../../../input/formats/pd/match';
+import type { Description } from '../../../model/description/describe';
 import { holdsRegions } from '../../../model/description/stores';
 import type { ClusterAccess, NamedNode } from '../action';
 import { podAddressWord, podName, podWord } from '../pods';
@@ -13,6 +14,11 @@ export function namedInstance(instance: Instance): NamedNode {
   const { id, role, name } = instance;
   const inPd = role === 'pd' && name !== undefined ? name.value : hostPort(storeAddressOf(instance));
   return { id, role, inPd, holdsRegions: holdsRegions(instance) };
+}
+
+/** Returns the stores that evict-leader-scheduler has already, if PD's ids of them are known. */
+export function evictedStoresOf({ stores }: Description): Description['stores'] {
+  return stores.filter(({ store, hasPdId }) => store.pauseLeaderIn && hasPdId);
 }
 
 /** A line break in a name from a file would begin a line of its own in the printed commands. */

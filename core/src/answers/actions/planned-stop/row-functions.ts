@@ -3,25 +3,24 @@
  * Sources: tikv/pd, pkg/response; pingcap/tiup, pkg/cluster/manager/display.go.
  */
 
-import { type Language, type Template, tr, translate } from '../../../base/messages/message';
+import { tr, translate } from '../../../base/messages/message';
 import type { ClusterAccess } from '../action';
 import type { ShellFunctions } from '../functions/shell-function';
 import { tiupCommand } from '../tiup';
+import { complaint } from './refusals';
 
 const messages = {
   servers: tr('prints each server: its tag, name, role, whether it is up, and its Node'),
   members: tr('prints each PD member: its tag, name and health'),
-  stores: tr('prints each store: its tag, ID, state and leaders, and whether they are evicted'),
+  stores: tr(
+    'prints each store: its tag, ID, state, leaders, eviction, whether EVICTED has it, and a file name',
+  ),
   regions: tr('prints each Region with the stores of its peers, and those that are behind'),
   tagged: tr('tags each row as "wave" if it has one of these names, "down" if DOWN names it, or "other"'),
   notListed: tr('The running cluster does not list this exactly once:'),
+  noSchedulers: tr('PD lists no scheduler. A new PD leader needs a few minutes for that.'),
   noAnswer: tr('The cluster did not answer.'),
 };
-
-/** Returns an awk statement that reports a problem and sets `bad`. `values` is a list of awk expressions. */
-export function complaint(template: Template, language: Language, values?: string): string {
-  return `print "${translate(template, language)}"${values ? `, ${values}` : ''} > "/dev/stderr"; bad = 1`;
-}
 
 function podRows({ operator, podQueries = [] }: ClusterAccess): string[] {
   const role = operator === 'v2' ? String.raw`pingcap\.com` : String.raw`app\.kubernetes\.io`;
@@ -54,18 +53,22 @@ export const rowFunctions: ShellFunctions = {
     ],
   },
   // PD never shows an Offline store as Disconnected, so a heartbeat a minute older than the newest counts as silence.
+  // The file name depends on EVICTED, so that a plan which has seen an eviction never takes it for its own.
+  // An empty list of schedulers would hide the evictions (tikv/pd, prepare_checker.go).
   store_rows: {
     about: messages.stores,
-    body: () => [
+    body: (_, language) => [
       'evicted=$(pd scheduler show) || return',
-      'case $evicted in *evict-leader-scheduler*) evicted=$(pd scheduler config evict-leader-scheduler) || return ;; esac',
-      `{ echo "$evicted"; pd store; } | awk '{ gsub(/[",]/, "") } $1 ~ /^[0-9]+:$/ && $2 ~ /^[[]/ { evicted[$1 + 0] = 1 }`,
+      'case $evicted in *evict-leader-scheduler*) evicted=$(pd scheduler config evict-leader-scheduler) || return ;;',
+      `  *-scheduler*) ;; *) echo "${translate(messages.noSchedulers, language)}" >&2; return 1 ;; esac`,
+      `{ echo "$evicted"; pd store; } | awk -v meant=",\${EVICTED}," '{ gsub(/[",]/, "") } $1 ~ /^[0-9]+:$/ && $2 ~ /^[[]/ { evicted[$1 + 0] = 1 }`,
       '  $1 == "id:" { ids[++count] = id = $2 } $1 == "address:" { address[id] = $2 } $1 == "leader_count:" { leaders[id] = $2 }',
       '  $1 == "state_name:" { state[id] = $2 } $1 == "is_busy:" && $2 == "true" { state[id] = "busy" }',
       '  $1 == "last_heartbeat_ts:" { split($2, t, /[-T:.+Z]/); beat[id] = ((((t[1] * 12 + t[2]) * 31 + t[3]) * 24 + t[4]) * 60 + t[5]) * 60 + t[6]',
       '    if (beat[id] > newest) newest = beat[id] }',
       '  END { for (i = 1; i <= count; i++) { id = ids[i]; if (state[id] == "Offline" && newest - beat[id] < 60) state[id] = "Up"',
-      `    if (state[id] != "Tombstone") print address[id], id, state[id], leaders[id] + 0, evicted[id] + 0 } }' | tagged "$1"`,
+      '    stays = index(meant, "," id ",") > 0; file = id "-" stays "-" address[id]',
+      `    if (state[id] != "Tombstone") print address[id], id, state[id], leaders[id] + 0, evicted[id] + 0, stays, file } }' | tagged "$1"`,
     ],
   },
   // PD prints Regions on one line or indented, depending on its version. In both forms, each peer ends a record at "}".

@@ -12,7 +12,6 @@ import type { Role } from '../../../base/facts/roles';
 import type { Description } from '../../../model/description/describe';
 import type { ClusterAccess, NamedNode } from '../action';
 import { podCommands } from '../kubectl';
-import { pdCommand } from '../pd-ctl';
 import { accessForPod } from '../pods';
 import { shellWord, wordOrVariable } from '../shell';
 import { nodesFlag, tiupCommand } from '../tiup';
@@ -37,6 +36,9 @@ export function canAwaitSync({ requests }: Description, down: readonly { readonl
 
 /** TiDB Operator 2 would give a TiKV Pod 18 hours to end. It evicts the leaders within this time. */
 const gracePeriodFlag = '--grace-period=600';
+
+/** TiUP would wait 2 minutes for a node, and then leave the other roles stopped. A large store takes longer. */
+const startTimeoutFlag = '--wait-timeout 900';
 
 const idsOf = (nodes: readonly NamedNode[]) => nodes.map(({ id }) => id);
 const storesOf = ({ nodes }: PlannedStop) => nodes.filter(({ holdsRegions }) => holdsRegions);
@@ -119,17 +121,15 @@ export function expectCaughtUp(access: ClusterAccess, stop: PlannedStop): string
  * waits until TiFlash reports `Running` (pkg/cluster/spec/tiflash.go).
  */
 export function startAndWait(access: ClusterAccess, stop: PlannedStop): string[] {
-  const endEviction = pdCommand('scheduler remove "evict-leader-scheduler-$id"');
+  const stores = pdNamesWord(access, storesOf(stop));
   return [
-    `stores=${pdNamesWord(access, storesOf(stop))}`,
     ...(access.platform === 'tiup'
-      ? [tiupCommand(access, 'start', nodesFlag(idsOf(stop.nodes)))]
+      ? [tiupCommand(access, 'start', `${nodesFlag(idsOf(stop.nodes))} ${startTimeoutFlag}`)]
       : nodeCommands(access, stop, 'uncordon')),
-    'until_caught_up "$stores"',
+    `until_caught_up ${stores}`,
     `within 10 servers_up ''${access.platform === 'kubernetes' ? " ''" : ''}`,
     ...(stop.awaitsSync ? ['within 60 dr_in_sync'] : []),
-    ...(evictsLeaders(access, stop)
-      ? ['ids=$(evicted_stores "$stores")', `(for id in $ids; do ${endEviction} || exit; done)`]
-      : []),
+    // This line uses no variable of the step, so that it also works alone.
+    ...(evictsLeaders(access, stop) ? [`end_eviction ${stores}`] : []),
   ];
 }

@@ -2,16 +2,22 @@
 
 import { tr, translate } from '../../../base/messages/message';
 import type { ShellFunctions } from '../functions/shell-function';
+import { stopRefusals } from './refusals';
 
 const messages = {
   within: tr('takes minutes and a command; repeats the command until it succeeds or the time is over'),
   gaveUp: tr('The wait timed out, so the commands after it did not run:'),
-  evict: tr('moves the leaders off these stores; with "some", it accepts that some cannot move'),
-  leadersStay: tr('The count of leaders has not fallen for 2 minutes, so nothing was stopped.'),
-  evicted: tr('the IDs of those of these stores whose leaders are evicted'),
+  evict: tr(
+    'moves the leaders off these stores, and notes each new eviction in a file; with "some", it accepts that some cannot move',
+  ),
+  endEviction: tr('lets the leaders return to those of these stores that evict_leaders has noted'),
+  notOurs: tr('These steps did not evict the leaders of this store, so its eviction stays:'),
   pdLeader: tr('fails while one of these members leads PD, and then asks another to lead'),
   untilCaughtUp: tr('waits up to an hour until these stores have stayed caught up for a minute'),
 };
+
+/** PD does not record who added an eviction. A file does, because it outlasts the shell. */
+const evictionNote = '"$HOME/.regionwise-evicted-$store"';
 
 export const waitFunctions: ShellFunctions = {
   within: {
@@ -29,22 +35,31 @@ export const waitFunctions: ShellFunctions = {
     about: messages.evict,
     body: (_, language) => [
       'rows=$(store_rows "$2") || return',
-      `for id in $(echo "$rows" | awk '$1 == "wave" { print $2 }'); do pd scheduler add evict-leader-scheduler "$id" || return; done`,
+      `for store in $(echo "$rows" | awk '$1 == "wave" && !$5 { print $7 }'); do`,
+      `  touch ${evictionNote} && pd scheduler add evict-leader-scheduler "\${store%%-*}" || return`,
+      'done',
       "fewest='' quiet=0",
       'while rows=$(store_rows "$2"); do',
       `  left=$(echo "$rows" | awk '$1 == "wave" { sum += $4 } END { print sum + 0 }')`,
       '  echo "leader_count $left"',
       '  if [ -z "$fewest" ] || [ "$left" -lt "$fewest" ]; then fewest=$left quiet=0; else quiet=$((quiet + 1)); fi',
       '  if [ "$left" -eq 0 ] || { [ "$quiet" -ge 12 ] && [ "$1" = some ]; }; then return 0; fi',
-      `  if [ "$quiet" -ge 12 ]; then echo "${translate(messages.leadersStay, language)}" >&2; return 1; fi`,
+      `  if [ "$quiet" -ge 12 ]; then echo "${translate(stopRefusals.leadersStay.says, language)}" >&2; return 1; fi`,
       '  sleep 10',
       'done',
       'return 1',
     ],
   },
-  evicted_stores: {
-    about: messages.evicted,
-    body: () => [`rows=$(store_rows "$1") && echo "$rows" | awk '$1 == "wave" && $5 { print $2 }'`],
+  end_eviction: {
+    about: messages.endEviction,
+    body: (_, language) => [
+      'rows=$(store_rows "$1") || return',
+      `for store in $(echo "$rows" | awk '$1 == "wave" && $5 { print $7 }'); do`,
+      `  if [ -e ${evictionNote} ]; then pd scheduler remove "evict-leader-scheduler-\${store%%-*}" || return`,
+      `  else echo "${translate(messages.notOurs, language)} \${store%%-*}"; fi`,
+      'done',
+      `for store in $(echo "$rows" | awk '$1 == "wave" { print $7 }'); do rm -f ${evictionNote}; done`,
+    ],
   },
   // The new leader is the healthy member with the highest leader_priority, because that one would take over anyway.
   move_pd_leader: {

@@ -1,7 +1,6 @@
 /** Computes the state of a cluster while some nodes are stopped on purpose. `stopBreachesOf` gives the marks. */
 
 import { lazyFields, withFields } from '../../../base/collections/lazy-fields';
-import { remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
 import { spareMembers } from '../../../base/facts/majority';
 import { type Message, message, tr } from '../../../base/messages/message';
@@ -112,7 +111,6 @@ export function afterStop(
           : loss,
       behind: behindShare > 0 ? (lag?.stores.filter((node) => !returning.has(node)) ?? []) : [],
       leavesSync: staysInSync !== undefined && !staysInSync((node) => returning.has(node) || down.has(node)),
-      pinsLeaders: models.some((model) => pinsLeaders(model, domain)),
       companions: hasCompanion
         ? companionLosses(described.nodes, [off()], true).filter(({ role }) => roles.has(role))
         : [],
@@ -145,25 +143,6 @@ function quorumsInAnyZones(model: SurvivalModel, { stores }: FailureDomain): Quo
     ...(harms ? { offline: unavailable } : { onlyIf: message(inOneZone) }),
   };
 }
-
-/** Returns true if the rules let no other voter lead the Regions that a stopped store leads. */
-function pinsLeaders(model: SurvivalModel, { stores }: FailureDomain): boolean {
-  const leading = leadingPartsOf(model);
-  if (leading === undefined || !leading.some(({ members }) => stores.some((store) => members.has(store))))
-    return false;
-  const stopped = new Set([...model.down, ...stores]);
-  return (
-    sum(leading.map(({ placed }) => placed)) === 1 ||
-    leading.every(({ members }) => [...members].every((store) => stopped.has(store)))
-  );
-}
-
-/** Returns the rules whose voters may lead. Undefined if that is all voters. */
-const leadingPartsOf = remembered(({ ruleParts }: SurvivalModel) =>
-  ruleParts.some(({ rule }) => rule.role === 'follower')
-    ? ruleParts.filter(({ rule }) => rule.role === 'leader' || rule.role === 'voter')
-    : undefined,
-);
 
 /** Returns the busiest CPU among the roles whose use rises. */
 function cpuDuring(model: SurvivalModel, domain: FailureDomain): Wave['cpu'] {

@@ -16,7 +16,5 @@ export interface WaveStepDraft {
 /** A setting that the work changes for its duration. */
 export interface Precaution {
   readonly take: (access: ClusterAccess) => WaveStepDraft;
-  /** Returns the commands that fail unless the setting is in force. Each wave runs them before it stops anything. */
-  readonly expect: (access: ClusterAccess) => string[];
   readonly undo: (access: ClusterAccess) => WaveStepDraft;
 }

@@ -118,22 +118,30 @@ function cautionsFor(objects: readonly Manifest[], templateOf: (object: Manifest
   );
 }
 
+function checks(access: ClusterAccess, objects: readonly Manifest[]): string[] {
+  return objects.map((object) =>
+    withOutputCheck(
+      objectCommand(access, 'get', object, " -o 'jsonpath=paused is {.spec.paused}'"),
+      'is true',
+    ),
+  );
+}
+
+const tidbClustersOf = ({ source }: Description) =>
+  manifestsOf(source.cluster).filter(({ kind }) => kind === 'tidbcluster');
+
+/** Returns the commands that fail unless every TidbCluster is paused. */
+export function expectPause(described: Description, access: ClusterAccess): string[] {
+  return checks(access, tidbClustersOf(described));
+}
+
 /** `spec.paused` covers every component, and has one former value. Source: TiDB Operator, pkg/manager/member. */
 export function pausedOperator({ described }: MaintenanceWork): Precaution {
-  const objects = manifestsOf(described.source.cluster).filter(
-    (object) => object.kind === 'tidbcluster' && !pausedValue(object),
-  );
+  const objects = tidbClustersOf(described).filter((object) => !pausedValue(object));
   const patched = objects.filter((object) => ['patch', 'suspend'].includes(wayToPause(object)));
   const committed = objects.filter((object) => !patched.includes(object));
   const patches = (access: ClusterAccess, pausedOf: (object: Manifest) => boolean | null) =>
     patched.map((object) => pauseCommand(access, object, pausedOf(object), wayToPause(object) === 'suspend'));
-  const checks = (access: ClusterAccess, checked: readonly Manifest[]) =>
-    checked.map((object) =>
-      withOutputCheck(
-        objectCommand(access, 'get', object, " -o 'jsonpath=paused is {.spec.paused}'"),
-        'is true',
-      ),
-    );
   return {
     take: (access) => ({
       title: message(messages.pause),
@@ -142,7 +150,6 @@ export function pausedOperator({ described }: MaintenanceWork): Precaution {
       cautions: [message(messages.paused), ...cautionsFor(objects, (object) => messages[wayToPause(object)])],
       isVital: true,
     }),
-    expect: (access) => checks(access, objects),
     undo: (access) => ({
       title: message(messages.resume),
       // Without any names, the check demands that the whole cluster is back.

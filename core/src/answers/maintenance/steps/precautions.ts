@@ -3,10 +3,11 @@
 import { message, tr } from '../../../base/messages/message';
 import { printDuration } from '../../../base/units/print';
 import type { ClusterAccess } from '../../actions/action';
-import { setPdSetting } from '../../actions/pd-settings';
+import { pdCommand } from '../../actions/pd-ctl';
+import { setDownTime } from '../../actions/planned-stop/down-time';
 import { type MaintenanceWork, precautionsOf } from '../work';
 import type { Precaution } from './draft';
-import { pausedOperator } from './paused-operator';
+import { expectPause, pausedOperator } from './paused-operator';
 
 const messages = {
   raise: tr('Raise max-store-down-time from {from} to {to}, so that PD does not replace a stopped store.'),
@@ -19,21 +20,16 @@ const messages = {
 
 const minuteMs = 60_000;
 
+const expect = (...values: number[]) =>
+  `down_time_is ${values.map((ms) => Math.round(ms / minuteMs)).join(' ')}`;
+
 /** The commands refuse a value that the files do not show, because they could not restore it. */
 function longerDownTime(fromMs: number, toMs: number): Precaution {
   const args = { from: printDuration(fromMs), to: printDuration(toMs) };
-  const expect = (...values: number[]) =>
-    `down_time_is ${values.map((ms) => Math.round(ms / minuteMs)).join(' ')}`;
   const set = (access: ClusterAccess, ms: number) => ({
     access,
     isVital: true as const,
-    chain: [
-      expect(fromMs, toMs),
-      ...setPdSetting(
-        'schedule.max-store-down-time',
-        ms % minuteMs === 0 ? `${ms / minuteMs}m` : `${ms / 1000}s`,
-      ).commands(access),
-    ],
+    chain: [expect(fromMs, toMs), pdCommand(setDownTime(ms))],
   });
   return {
     take: (access) => ({
@@ -41,13 +37,24 @@ function longerDownTime(fromMs: number, toMs: number): Precaution {
       cautions: [message(messages.raised, args)],
       ...set(access, toMs),
     }),
-    expect: () => [expect(toMs)],
     undo: (access) => ({
       title: message(messages.restore, args),
       cautions: [message(messages.restoreAnyway)],
       ...set(access, fromMs),
     }),
   };
+}
+
+/**
+ * Returns the commands that fail unless the settings which the work needs are in force. Each wave runs them before it stops
+ * anything. They also cover what an earlier job has left, because the user may have undone that since.
+ */
+export function expectPrecautions(work: MaintenanceWork, access: ClusterAccess): string[] {
+  const { needsPause, neededDownTimeMs } = precautionsOf(work);
+  return [
+    ...(needsPause ? expectPause(work.described, access) : []),
+    ...(neededDownTimeMs === undefined ? [] : [expect(neededDownTimeMs)]),
+  ];
 }
 
 /** Returns the precautions in the order in which they are taken. */

@@ -6,7 +6,7 @@ import { holdsRegions } from '../../../model/description/stores';
 import { manifestsOf } from '../../../model/difference/manifests';
 import type { ClusterAccess, NamedNode } from '../../actions/action';
 import { clusterObjectOf, clusterSelector } from '../../actions/kubectl';
-import { namedInstance } from '../../actions/planned-stop/names';
+import { evictedStoresOf, namedInstance } from '../../actions/planned-stop/names';
 import { accessForObject, contextsOfManifests, scopeFlags } from '../../actions/pods';
 import { variableName } from '../../actions/shell';
 import { commandTargetOf } from '../../diagnosis/advice/command-target';
@@ -38,6 +38,7 @@ export function reachOf({ described, down }: MaintenanceWork): CommandReach {
     ...contextsOfManifests(manifests),
     podVariables: new Map(unnamed.map(({ id }) => [id, variableName(`pod ${id}`)])),
     down: [...down].map(named),
+    evictedStores: evictedStoresOf(described).map(({ store }) => store.id),
   };
   const tidbClusters = manifests.filter(({ kind }) => kind === 'tidbcluster');
   const podQueries = (tidbClusters.length === 0 ? [clusterObjectOf(base)] : tidbClusters).map(

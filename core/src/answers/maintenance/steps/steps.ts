@@ -16,15 +16,18 @@ import {
   type PlannedStop,
   startAndWait,
 } from '../../actions/planned-stop/stop';
-import { setupInOrder } from '../../actions/setup';
+import { sharedSetup } from '../../actions/setup';
 import { chained } from '../../actions/shell';
-import type { MaintainedMachine } from '../machines';
+import { isDrained, type MaintainedMachine } from '../machines';
 import type { MaintenanceWork, PlannedWave } from '../work';
 import type { WaveStepDraft } from './draft';
-import { precautionsFor } from './precautions';
+import { expectPrecautions, precautionsFor } from './precautions';
 import { type CommandReach, reachOf } from './reach';
 
 const titles = {
+  setup: tr(
+    'Define the functions that the other steps use. This changes nothing, so repeat it in every new shell.',
+  ),
   stop: tr('Check the running cluster, move any leaders away, and stop {names}.'),
   drain: tr('Check the running cluster, move any leaders away, and drain {names}.'),
   restart: tr('Check the running cluster, move any leaders away, and restart {names}.'),
@@ -38,8 +41,9 @@ const titles = {
 const cautions = {
   failed: tr('If a check fails, nothing stops. Do not begin your work then.'),
   giveUp: tr('To give up, run the step that waits for this wave, which lets the leaders return.'),
-  pinned: tr('The rules let no other store lead some Regions, so their requests wait for an election.'),
+  pinned: tr('Some leaders cannot move away, so their requests wait for an election.'),
   connections: tr('Connections to the stopped servers break, so take them out of the load balancer first.'),
+  podConnections: tr('Connections to the stopped servers break, so the applications must reconnect.'),
   ticdc: tr('TiCDC is not drained, so its changefeeds lag until another node has taken over.'),
   emptyDir: tr('A drain also evicts the Pods of other applications, and deletes their emptyDir volumes.'),
   onlyPods: tr('A deleted Pod starts again at once. No Node is drained for it.'),
@@ -51,7 +55,7 @@ const cautions = {
   ),
   localVolume: tr('A Pod with a local volume waits for its Node, so keep the Node and its disks.'),
   timedOut: tr('If a wait times out, stop nothing else. Find the cause, and run this step again.'),
-  lost: tr('If a node is lost for good, the last two lines end the eviction.'),
+  lost: tr('If a node is lost for good, run only `end_eviction` of this step, below any line that sets PD.'),
   sync: tr('The wave ends only when DR auto-sync is in the state sync again.'),
   logLag: tr('After heavy writes, also wait until tikv_raftstore_log_lag has fallen in Grafana.'),
   earlyLeaders: tr(
@@ -72,7 +76,6 @@ interface Wave {
 
 const maxNames = 3;
 
-const isDrained = ({ kind, isWhole }: MaintainedMachine) => kind === 'node' && isWhole;
 /** Returns true if the machine's nodes stay off until they are started. */
 const staysOff = (machine: MaintainedMachine) => machine.kind === 'machine' || isDrained(machine);
 
@@ -122,8 +125,8 @@ function stopStep({ machines, stop, access, nodes }: Wave, guards: readonly stri
       [evictsLeaders(access, stop), cautions.giveUp],
       [stop.nodes.some(({ id }) => access.podVariables?.has(id)), cautions.variables],
       [stop.pinsLeaders, cautions.pinned],
-      [isTiup && has('tidb', 'tiproxy'), cautions.connections],
-      [isTiup && has('ticdc'), cautions.ticdc],
+      [has('tidb', 'tiproxy'), isTiup ? cautions.connections : cautions.podConnections],
+      [has('ticdc'), cautions.ticdc],
       [drains.length > 0, cautions.emptyDir],
       [restarts.length > 0, cautions.onlyPods],
     ),
@@ -176,6 +179,11 @@ function startStep({ machines, stop, access, nodes }: Wave, skipsSync: boolean):
   };
 }
 
+/** A pasted block goes on after an error, so each step that changes a setting tests the cluster's name itself. */
+function afterNameCheck(step: WaveStepDraft): WaveStepDraft {
+  return { ...step, chain: ['cluster_answers', ...step.chain] };
+}
+
 function draftsOf(work: MaintenanceWork): WaveStepDraft[][] {
   const { described, down, forMs } = work;
   const reach = reachOf(work);
@@ -187,25 +195,28 @@ function draftsOf(work: MaintenanceWork): WaveStepDraft[][] {
   return waves.map((wave, index) => {
     const { access } = wave;
     const former = waves[index - 1];
+    const setup = { title: message(titles.setup), chain: [], access, cautions: [] };
     const guards = [
-      ...precautions.flatMap(({ expect }) => expect(access)),
+      ...expectPrecautions(work, access),
       // With TiDB Operator 2, no remaining eviction shows that the former wave is unfinished.
       ...(former && access.operator === 'v2' ? expectCaughtUp(access, former.stop) : []),
     ];
     return [
-      ...(index === 0 ? precautions.map(({ take }) => take(access)) : []),
+      ...(index === 0 ? [setup, ...precautions.map(({ take }) => take(access))] : []).map(afterNameCheck),
       stopStep(wave, guards),
       ...workSteps(wave, forMs, volumes),
       startStep(wave, skipsSync),
-      ...(index === waves.length - 1 ? precautions.toReversed().map(({ undo }) => undo(access)) : []),
+      ...(index === waves.length - 1 ? precautions.toReversed().map(({ undo }) => undo(access)) : []).map(
+        afterNameCheck,
+      ),
     ];
   });
 }
 
-/** Returns one list of steps for each wave. A shell function is defined in the first step that needs it. */
+/** Returns one list of steps for each wave. The first step defines the shell functions of all. */
 export function waveSteps(work: MaintenanceWork): Unrendered<NextStep>[][] {
   const waves = draftsOf(work);
-  const scripts = setupInOrder(
+  const script = sharedSetup(
     waves
       .flat()
       .map(({ chain, access }) => ({ commands: chain.length === 0 ? [] : [chained(chain)], access })),
@@ -213,7 +224,8 @@ export function waveSteps(work: MaintenanceWork): Unrendered<NextStep>[][] {
   let position = 0;
   return waves.map((drafts) =>
     drafts.map(({ title, cautions: sentences, nodes, isVital }) => {
-      const { setup = [], commands = [] } = scripts[position++] ?? {};
+      const setup = position === 0 ? script.setup : [];
+      const commands = script.commands[position++] ?? [];
       return {
         title,
         ...(setup.length > 0 && { setup }),

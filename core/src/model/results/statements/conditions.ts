@@ -67,4 +67,7 @@ export type ConditionName =
   | 'waits'
   | 'changefeeds'
   | 'synchrony'
-  | 'leader-moves';
+  | 'leader-moves'
+  | 'evictions'
+  | 'budget'
+  | 'operator';

@@ -77,9 +77,21 @@ export function maintenanceSummary(result: MaintenanceResult, options: SummaryOp
     table: hasWaves && !isPlain ? waveTable(result, language, maxWaves, maxMachines) : undefined,
     wholeTable: hasWaves ? () => waveTable(result, language, Infinity, Infinity) : undefined,
     statements: [
-      ...stepStatements('settle', next, outcome.status === 'unknown' ? 'vital' : 'detail'),
+      ...stepStatements(
+        'cure-obstacle',
+        next.filter(({ when }) => when === 'now'),
+      ),
+      ...stepStatements(
+        'settle',
+        next.filter(({ isVital }) => !isVital),
+        outcome.status === 'unknown' ? 'vital' : 'detail',
+      ),
       ...remarks,
       ...stepStatements('wave', steps, 'detail'),
+      ...stepStatements(
+        'leftover',
+        next.filter(({ isVital, when }) => isVital && when === undefined),
+      ),
     ],
     more: hasWaves ? [message(waves.length === 1 ? messages.onlyCommands : messages.commands)] : undefined,
     sections: () => [
