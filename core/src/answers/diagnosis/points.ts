@@ -24,7 +24,7 @@ const places = {
   room: { part: 'assumed', rank: 'vital' },
   'pd-unknown': { part: 'assumed', rank: 'vital' },
   unseen: { part: 'reason', rank: 'main' },
-  'no-load': { part: 'also', rank: 'main' },
+  'no-load': { part: 'assumed', rank: 'vital' },
   listed: { part: 'why', rank: 'main' },
 } as const satisfies Record<string, Pick<Remark, 'part' | 'rank' | 'status'>>;
 

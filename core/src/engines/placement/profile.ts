@@ -1,8 +1,8 @@
 /**
  * Defines a `PdProfile` of PD, with one field for each behaviour that differs between PD's versions. The fields have two
  * sources in tikv/pd: a comparison of v8.5.7 with master of August 2026 (after v9.0.0-beta.2), and the version-gated
- * features in pkg/versioninfo/feature.go. Apart from the fields that say otherwise, versions before 8.5 are assumed to behave like
- * 8.5.7.
+ * features in pkg/versioninfo/feature.go. Apart from the fields that say otherwise, versions before 8.5 are
+ * assumed to behave like 8.5.7.
  */
 import { atLeast } from '../../base/facts/versions';
 import type { PdRule } from './model/rule';
