@@ -16,6 +16,7 @@ export { mayHaveDeliveries } from './formats/gitops';
 export { findPath } from './formats/keys';
 export { withUnnamedZones } from './formats/operator/domains';
 export { withMonitorPods } from './formats/operator/monitors';
+export { namesBudget } from './formats/operator/pod/budgets';
 export {
   balancers,
   type DumpKind,

@@ -4,6 +4,7 @@ import { deleteClaims, workloadOf } from '#core/answers/actions/kubectl';
 import { cancelRemoval } from '#core/answers/actions/pd-ctl';
 import { commandTargetOf } from '#core/answers/diagnosis/advice/command-target';
 import {
+  expectPause,
   pausedOperator,
   resumeCaution,
   resumeCommands,
@@ -125,14 +126,14 @@ describe('the pause of TiDB Operator 1', () => {
     it(`lasts under ${name}`, () => {
       const described = describedOf(files);
       const access = commandTargetOf(described, []);
-      const { take, undo, expect } = pausedOperator({ described, down: new Set(), forMs: 0, waves: [] });
+      const { take, undo } = pausedOperator({ described, down: new Set(), forMs: 0, waves: [] });
       const commands = [...take(access).chain, ...undo(access).chain];
       assert.deepEqual(
         commands.filter((line) => line.includes(' patch ')),
         patches,
       );
       // An edit in Git has no command, so the step checks that it has arrived.
-      if (patches.length === 0) assert.deepEqual(take(access).chain, expect(access));
+      if (patches.length === 0) assert.deepEqual(take(access).chain, expectPause(described, access));
       const ofTool = take(access)
         .cautions.map((one) => render(one, 'en'))
         .find((text) => /Flux|Argo/.test(text));

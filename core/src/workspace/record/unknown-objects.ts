@@ -6,6 +6,7 @@ import { parseFile } from '../../base/text/parse';
 import type { ParsedFile, YamlNode } from '../../base/text/tree/node';
 import { asMap, entries, find, mapAt, resolve, scalarsWhere, textAt } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
+import { instanceKey } from '../../input/formats/operator/pod-labels';
 import { harmlessKinds } from '../tree/harmless-names';
 import type { FileEntry } from './entry';
 
@@ -56,13 +57,15 @@ export function unknownObjects(cluster: Cluster, file: ParsedFile): FileEntry[] 
 }
 
 /** Returns true if a selector is empty, or names the cluster or one of its sets, or else only a component or the Operator. */
-function selects(selector: YamlNode, { name }: Cluster): boolean {
+function selects(selector: YamlNode, { name, kubernetes }: Cluster): boolean {
   const values = scalarsWhere(selector, () => true).map(({ text }) => text);
   const labels = mapAt(asMap(selector), 'matchLabels') ?? asMap(selector);
-  const owner = ['app.kubernetes.io/instance', 'pingcap.com/cluster']
-    .map((key) => textAt(labels, key))
-    .find(Boolean);
-  if (owner !== undefined) return owner === name;
+  const owner = [instanceKey, 'pingcap.com/cluster'].map((key) => textAt(labels, key)).find(Boolean);
+  if (owner !== undefined)
+    return (
+      owner === name ||
+      (kubernetes?.podSets ?? []).some((set) => set.constraints.labels.get(instanceKey) === owner)
+    );
   const role = /^(?:pd|tikv|tidb|tiflash|tiproxy|ticdc)$/;
   const isOurs = (value: string) =>
     value === name || role.test(value.replace(`${name}-`, '')) || /^tidb-(?:operator|cluster)$/.test(value);

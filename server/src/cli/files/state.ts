@@ -1,6 +1,6 @@
 import { basename, isAbsolute, join } from 'node:path';
 import { type Message, message } from '#core/base';
-import { dumpKindByContent, earlierListsFolder, jsonStart, kindByName } from '#core/input';
+import { dumpKindByContent, earlierListsFolder, jsonStart, kindByName, namesBudget } from '#core/input';
 import { earlierListsAmong, type InputFile, isKubectlName, isOutput, roleInState } from '#core/workspace';
 import { maxBytesOf, maxDumpBytes, whyUnreadable } from '../../files/input-file';
 import { nodeDisk } from '../../files/node-disk';
@@ -39,7 +39,8 @@ export async function readStateFiles(folder: string, terminal: Terminal): Promis
       if (role === 'dump' || /\.(?:txt|log)$/i.test(name)) refusals.push(read);
     } else if (role !== 'output') files.push({ file: read, absolute });
     // Other output, such as that of `tiup cluster display`, counts as if the user had named it. Notes do not.
-    else if (isOutput(path, read.text)) files.push({ file: { path, text: read.text }, absolute });
+    else if (isOutput(path, read.text) || namesBudget(read.text))
+      files.push({ file: { path, text: read.text }, absolute });
   }
   const isEmpty = files.length + refusals.length === 0;
   const history = join(absoluteFolder, earlierListsFolder);
