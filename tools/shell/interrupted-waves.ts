@@ -79,7 +79,7 @@ describe('interrupted maintenance', function () {
     new MockSite(platforms.TiUP.servers).during((site) => {
       const plan = () => scriptsOf(maintenanceOf({ 'a.yaml': tiupCluster(hosts), ...site.dumps() }).waves);
       const [setup = '', stop = '', , start = ''] = plan();
-      site.paste('bash', [setup, stop, start.replace(/ &&\s*end_eviction.*/, '')]);
+      site.paste('bash', [setup, stop, start.replace(/ &&\s*own_evictions.*/, '')]);
       site.paste('bash', plan());
       assert.deepEqual(
         site.settings.filter((one) => !one.startsWith('.')),

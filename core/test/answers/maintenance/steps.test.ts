@@ -33,7 +33,7 @@ const rows: readonly Row[] = [
     'TiUP gets ids with ports, and none of its own flags for leaders',
     three,
     'a',
-    ['-N a:2379 --yes', '-N a:4000,a:20160 --yes', '--wait-timeout', 'until_caught_up', 'end_eviction'],
+    ['-N a:2379 --yes', '-N a:4000,a:20160 --yes', '--wait-timeout', 'until_caught_up', 'scheduler remove'],
     ['--evict-leaders', '--restore-leaders', 'max-store-down-time'],
   ],
   ['services start at boot', three, 'a', ['tiup cluster disable']],

@@ -12,6 +12,7 @@ import type { Role } from '../../../base/facts/roles';
 import type { Description } from '../../../model/description/describe';
 import type { ClusterAccess, NamedNode } from '../action';
 import { podCommands } from '../kubectl';
+import { pdCommand } from '../pd-ctl';
 import { accessForPod } from '../pods';
 import { shellWord, wordOrVariable } from '../shell';
 import { nodesFlag, tiupCommand } from '../tiup';
@@ -130,6 +131,6 @@ export function startAndWait(access: ClusterAccess, stop: PlannedStop): string[]
     `within 10 servers_up ''${access.platform === 'kubernetes' ? " ''" : ''}`,
     ...(stop.awaitsSync ? ['within 60 dr_in_sync'] : []),
     // This line uses no variable of the step, so that it also works alone.
-    ...(evictsLeaders(access, stop) ? [`end_eviction ${stores}`] : []),
+    ...(evictsLeaders(access, stop) ? [`own_evictions ${stores} ${pdCommand('scheduler remove')}`] : []),
   ];
 }

@@ -10,7 +10,7 @@ const messages = {
   evict: tr(
     'moves the leaders off these stores, and notes each new eviction in a file; with "some", it accepts that some cannot move',
   ),
-  endEviction: tr('lets the leaders return to those of these stores that evict_leaders has noted'),
+  ownEvictions: tr('takes stores and a command; runs it for each eviction that evict_leaders has noted'),
   notOurs: tr('These steps did not evict the leaders of this store, so its eviction stays:'),
   pdLeader: tr('fails while one of these members leads PD, and then asks another to lead'),
   untilCaughtUp: tr('waits up to an hour until these stores have stayed caught up for a minute'),
@@ -50,12 +50,12 @@ export const waitFunctions: ShellFunctions = {
       'return 1',
     ],
   },
-  end_eviction: {
-    about: messages.endEviction,
+  own_evictions: {
+    about: messages.ownEvictions,
     body: (_, language) => [
-      'rows=$(store_rows "$1") || return',
+      'rows=$(store_rows "$1") && shift || return',
       `for store in $(echo "$rows" | awk '$1 == "wave" && $5 { print $7 }'); do`,
-      `  if [ -e ${evictionNote} ]; then pd scheduler remove "evict-leader-scheduler-\${store%%-*}" || return`,
+      `  if [ -e ${evictionNote} ]; then "$@" "evict-leader-scheduler-\${store%%-*}" || return`,
       `  else echo "${translate(messages.notOurs, language)} \${store%%-*}"; fi`,
       'done',
       `for store in $(echo "$rows" | awk '$1 == "wave" { print $7 }'); do rm -f ${evictionNote}; done`,

@@ -18,10 +18,11 @@ import type { SideStep, StopObstacle } from './obstacle';
 
 const messages = {
   evicted: tr('the leaders of {names} are evicted'),
+  severalEvicted: tr('the leaders of {count} stores are evicted'),
   suspect: tr(
     'Somebody has evicted the leaders of {names}, perhaps for an unfinished wave or a failing disk.',
   ),
-  unknownStores: tr('PD evicts the leaders of a store, and no file says of which'),
+  unknownStores: tr('the files do not name the store whose leaders PD evicts'),
   noRestart: tr('TiDB Operator would not start the Pod again, because it is paused'),
   paused: tr(
     'TiDB Operator is paused, so it would move no leaders, and would not start a stopped Pod again.',
@@ -83,7 +84,10 @@ export function leftoverObstaclesOf(described: Description, nodes: readonly Node
       nodes.some(({ role }) => role === 'tikv') && {
         what: 'evictions',
         status: 'warning',
-        why: message(messages.evicted, { names: namesOf(evicted) }),
+        why: message(evicted.length === 1 ? messages.evicted : messages.severalEvicted, {
+          names: namesOf(evicted),
+          count: evicted.length,
+        }),
         harm: message(messages.suspect, { names: namesOf(evicted) }),
       },
   ];

@@ -55,7 +55,9 @@ const cautions = {
   ),
   localVolume: tr('A Pod with a local volume waits for its Node, so keep the Node and its disks.'),
   timedOut: tr('If a wait times out, stop nothing else. Find the cause, and run this step again.'),
-  lost: tr('If a node is lost for good, run only `end_eviction` of this step, below any line that sets PD.'),
+  lost: tr(
+    'If a node is lost for good, the last line alone ends the eviction. In a new shell, also run any line that sets PD.',
+  ),
   sync: tr('The wave ends only when DR auto-sync is in the state sync again.'),
   logLag: tr('After heavy writes, also wait until tikv_raftstore_log_lag has fallen in Grafana.'),
   earlyLeaders: tr(
