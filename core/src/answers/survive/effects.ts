@@ -49,7 +49,7 @@ function* judgingClass(model: SurvivalModel): Generator<void, LevelResult<Unrend
       ...marksOf(model.described, after, breachesBeforeRepair),
     };
   };
-  const options = { pairsOnlyMachines: true, ignoresRepair: true };
+  const options = { pairs: 'machines', ignoresRepair: true } as const;
   const levels = [];
   for (const level of model.levels)
     levels.push(levelResult(level, yield* judgingLevel(level, model, judge, options)));

@@ -24,8 +24,8 @@ export interface MatrixOptions {
   readonly all?: boolean;
   /** The number of worst failures to keep for each level. */
   readonly top?: number;
-  /** True to judge pairs only of machines, which is faster. The cuts and the verdict then lack the other pairs. */
-  readonly pairsOnlyMachines?: boolean;
+  /** The pairs to judge, by default all. Fewer are faster, but the cuts and the verdict then lack the others. */
+  readonly pairs?: 'all' | 'machines' | 'none';
 }
 
 /** The result for one failure, without its name and the number of equivalent failures. */
@@ -55,11 +55,12 @@ export function* judgingLevel<Result extends LossEffect>(
   judge: FailureJudge<Result>,
   {
     all: listsAll = false,
-    pairsOnlyMachines,
+    pairs = 'all',
     ignoresRepair,
   }: MatrixOptions & { readonly ignoresRepair?: boolean },
 ): Generator<void, JudgedClass<Result>[]> {
-  const hasPairs = !pairsOnlyMachines || ofPods === true || level === 'machine' || isMachineLevel(level);
+  const hasPairs =
+    pairs === 'machines' ? ofPods === true || level === 'machine' || isMachineLevel(level) : pairs === 'all';
   const regionCountKeyOf = failureKeyOf(model);
   const classes =
     regionCountKeyOf !== undefined && domains.length <= maxCountedDomains

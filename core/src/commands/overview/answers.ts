@@ -58,7 +58,7 @@ export function* answering(
   const { plan } = stated.source;
   const survived = yield* surviving(
     stated,
-    shown === 'page' ? { language, alone: true } : { language, shown: 'summary' },
+    shown === 'page' ? { language, alone: true } : { language, shown: shown === 'row' ? 'row' : 'summary' },
   );
   const dated = withFields(survived, { ...figureDaysOf(cluster, plan) });
   const survive = withErrors(dated, cluster, analysis, language);
