@@ -1,7 +1,7 @@
 /**
  * `npm run bench [-- word…]`: figures, never assertions. With words, only the measurements whose name has one
  * of them. The cases that other servers were measured with are taken from `$CASES`, where they are at hand.
- * With `BASE=folder`, `start`, `check`, `key`, `full`, `why` and `disks` also measure that built checkout and print the ratios.
+ * With `BASE=folder`, `start`, `check`, `key`, `full`, `verdict`, `why` and `disks` also measure that built checkout and print the ratios.
  */
 
 import { measureAssist } from './assist';
@@ -44,6 +44,7 @@ import { measureSteady } from './steady';
 import { measureMatrix, measurePolicies, measureYear } from './survival';
 import { measureUnequalDisks } from './unequal-disks/measure';
 import { measureNearlyFull } from './unequal-disks/typing';
+import { measureVerdictLens } from './unequal-disks/verdict';
 import { measureWhy } from './why';
 import { measureWrites } from './writes';
 
@@ -73,6 +74,7 @@ async function main(words: readonly string[]): Promise<void> {
     { name: 'resized', run: () => measureNewLenses(ownFiles, false) },
     { name: 'resized refreshed', run: () => measureNewLenses(ownFiles, true) },
     { name: 'full', run: () => compareBuilds(measureNearlyFull) },
+    { name: 'verdict', run: () => compareBuilds(measureVerdictLens) },
     { name: 'bare', run: () => measureBareLenses(ownFiles, false) },
     { name: 'bare refreshed', run: () => measureBareLenses(ownFiles, true) },
     { name: 'rival key open', run: () => measureRival(ownFiles) },
