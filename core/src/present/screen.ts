@@ -25,6 +25,7 @@ const messages = {
   steps: tr('{count} more steps'),
   oneOption: tr('1 more option'),
   options: tr('{count} more options'),
+  everyOption: tr('every option'),
   oneAssumption: tr('1 assumption'),
   assumptions: tr('{count} assumptions'),
 };
@@ -75,8 +76,9 @@ export interface Screen extends Readonly<Record<Part, readonly ScreenLine[]>> {
 /** Returns what is shown of a summary. Only that is worded. */
 export function composeScreen(summary: Summary, language: Language, extent: Extent): Screen {
   const { outcome, table, wholeTable } = summary;
-  const choice = chooseStatements(summary);
   const isWhole = extent === 'all' || extent === 'rest';
+  const statements = summary.statements.flatMap((one) => one.standsFor?.(isWhole) ?? one);
+  const choice = chooseStatements({ ...summary, statements });
   const chosen = choice.ordered.filter(
     (one) => !(isWhole && one.isDigest) && (extent === 'all' || choice.shown.has(one) !== isWhole),
   );
@@ -229,11 +231,14 @@ function footerOf(summary: Summary, { ordered, shown, crowdedOut }: ChosenStatem
       messages.oneStep,
       messages.steps,
     ),
-    ...counted(
-      countOf(({ isAlternative }) => isAlternative),
-      messages.oneOption,
-      messages.options,
-    ),
+    // Options that have not been tried cannot be counted.
+    ...(waiting.some(({ standsFor }) => standsFor)
+      ? [message(messages.everyOption)]
+      : counted(
+          countOf(({ isAlternative }) => isAlternative),
+          messages.oneOption,
+          messages.options,
+        )),
     ...(summary.more ?? (waiting.length > 0 || summary.wholeTable ? [message(messages.details)] : [])),
     ...counted(
       (summary.assumptionCount ?? 0) + countOf((one) => one.part === 'assumed' && crowdedOut.has(one)),

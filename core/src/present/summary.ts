@@ -54,6 +54,11 @@ export interface Statement extends Omit<Remark, 'text'> {
   readonly isAlternative?: boolean | undefined;
   /** True for an action that sums up further ones. It is left out wherever those are shown. */
   readonly isDigest?: boolean | undefined;
+  /**
+   * Builds the costly alternatives that replace this statement, which has no text. It returns undefined if only a
+   * whole screen would show them.
+   */
+  readonly standsFor?: ((isWhole: boolean) => readonly Statement[] | undefined) | undefined;
   /** Builds a table that belongs to the text, such as the dates of an order. */
   readonly table?: (() => Table) | undefined;
   readonly source?: Value['source'];

@@ -103,6 +103,15 @@ describe('a first screen', () => {
         '',
         '1 more step, 1 more option and the details',
       ],
+      [
+        'does not count options that have not been tried',
+        [
+          said('a', 'todo', 'main'),
+          said('b', 'todo', 'detail', { isAlternative: true, standsFor: () => undefined }),
+        ],
+        'a',
+        'every option and the details',
+      ],
     ];
   for (const [name, statements, shown, footer] of table)
     it(name, () => {

@@ -7,7 +7,6 @@
 import { fewest } from '../../base/collections/fewest';
 import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
-import type { Unrendered } from '../../base/messages/rendered';
 import { monthDays } from '../../base/units/day';
 import { roundUpToPrintedBytes } from '../../base/units/print';
 import { exactly, type Interval } from '../../base/units/quantity';
@@ -21,7 +20,7 @@ import { fillsUnknownDisks } from '../../model/disks/account/stated-disks';
 import { writeStopOf } from '../../model/disks/fills';
 import { levelName } from '../../model/results/names';
 import type { Resource } from '../../model/results/resource';
-import type { Component, Need, NodeMachine } from '../../model/results/size-result';
+import type { Component, NodeMachine } from '../../model/results/size-result';
 import { instancesOf, roleOf } from '../../model/sizing/components';
 import { coresOf } from '../../model/sizing/core-pools';
 import { type Demand, knowsLoad } from '../../model/sizing/demand';
@@ -327,13 +326,8 @@ export function monthlyCount(
       : order.count.mid;
 }
 
-/** Returns an order with its count for each month up to the horizon, and with its sentence. */
-export function needOf(
-  order: Order,
-  counters: readonly NodeCounter[],
-  horizon: number,
-  today?: string,
-): Omit<Unrendered<Need>, 'costPerMonth' | 'safeCount' | 'basis'> {
+/** Returns the count of an order for each month up to the horizon. */
+export function countsByMonth(order: Order, counters: readonly NodeCounter[], horizon: number): number[] {
   const countIn = monthlyCount(order, counters, horizon);
   // The load is a running peak, so if two months have equal counts, all months between them have that count too.
   const countsBetween = (from: number, to: number): number[] => {
@@ -342,9 +336,13 @@ export function needOf(
     const middle = (from + to) >> 1;
     return [...countsBetween(from, middle), ...countsBetween(middle, to)];
   };
-  const byMonth = [...countsBetween(0, horizon), countIn(horizon)].map((count, month) => ({ month, count }));
+  return [...countsBetween(0, horizon), countIn(horizon)];
+}
+
+/** Returns an order as the answer has it. The caller adds the costly fields, and `byMonth` keeps the place of its key. */
+export function needOf(order: Order, today?: string) {
   const { raisedAfter: _, ...shown } = order;
-  return { ...shown, count: { ...order.count }, byMonth, sentence: needSentence(order, today) };
+  return { ...shown, count: { ...order.count }, byMonth: [], sentence: needSentence(order, today) };
 }
 
 /**

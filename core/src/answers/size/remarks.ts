@@ -5,6 +5,7 @@ import type { Unrendered } from '../../base/messages/rendered';
 import { manyRegionsOf, regionsAfterRepairNote, splitByKeysNote } from '../../model/capacity/many-regions';
 import type { Description } from '../../model/description/describe';
 import { outrankedVariables } from '../../model/description/settings/outranked-variables';
+import { isChangedBy, type RemedyChoice } from '../../model/results/remedy';
 import type { SizeResult } from '../../model/results/size-result';
 import {
   type Rank,
@@ -54,7 +55,7 @@ export function sizeRemarks(
   described: Description,
   orders: readonly Order[],
   horizon: number,
-  found: Pick<SizeResult, 'remedies' | 'recommended'>,
+  found: RemedyChoice,
   problem: Wording | undefined,
   queryDoubt: QueryDoubt | undefined,
 ): Unrendered<Pick<SizeResult, 'statements' | 'manyRegions' | 'plannedLoss'>> {
@@ -124,8 +125,7 @@ export function sizeRemarks(
     ...limitingSettingsOf(described).map((setting): RemarkRow => {
       const { key, fact, advice, topic } = setting;
       const id = `limit-${key}`;
-      const isRaised = found.remedies.some(({ changes }) => changes.some((change) => change.key === key));
-      return advice && !isRaised && causesShortage(setting, orders)
+      return advice && causesShortage(setting, orders) && !isChangedBy(found, key)
         ? {
             ...note(id, 'also', [advice]),
             ...(topic && { topic }),

@@ -26,11 +26,14 @@ export function sizeLazily(
   );
 }
 
-/** Computes all fields of an answer. */
+/** Computes all fields of an answer. A note that turns out to be absent leaves no key. */
 export function plainSize(result: SizeResult): SizeResult {
-  return {
+  const plain = {
     ...result,
-    needs: result.needs.map((need) => ({ ...need })),
+    needs: result.needs.map((need) => ({ ...need, byMonth: need.byMonth.map((one) => ({ ...one })) })),
     remedies: result.remedies.map((remedy) => ({ ...remedy })),
   };
+  for (const [key, value] of Object.entries(plain))
+    if (value === undefined) Reflect.deleteProperty(plain, key);
+  return plain;
 }

@@ -31,6 +31,7 @@ import { followsHardware } from '../../input/formats/plan/plan';
 import { lacksStoresForRegions } from '../../model/capacity/many-regions';
 import type { Description } from '../../model/description/describe';
 import { markOf } from '../../model/results/outcome';
+import type { RemedyKind } from '../../model/results/remedy';
 import type { Component, Resource } from '../../model/results/resource';
 import type { QuickSizeResult } from '../../model/results/size-result';
 import type { Proposal } from '../../workspace/proposal/proposal';
@@ -91,16 +92,24 @@ export class Cures {
     return (costsQuorum && withStep(withPools, preferencesStep(withPools.proposal))) || withPools;
   });
 
+  /** Returns true if the only step that a kind of option can try gives up safety. */
+  givesUpSafety(kind: RemedyKind): boolean {
+    return (
+      this.lacksDisks() &&
+      (kind === 'objective' || (kind === 'setting' && this.safeSettings() === this.unchanged))
+    );
+  }
+
   /** Returns the attempt with other settings. An unsafe one never joins safe ones, which could then not be recommended. */
   setting(): TriedProposal {
     const safe = this.safeSettings();
-    return safe === this.unchanged && this.lacksDisks()
+    return this.givesUpSafety('setting')
       ? this.ifItHelps(safe, isolationStep(safe.proposal, this.language))
       : safe;
   }
 
   objective(): TriedProposal {
-    return this.lacksDisks() ? this.ifItHelps(this.unchanged, replaceStep) : this.unchanged;
+    return this.givesUpSafety('objective') ? this.ifItHelps(this.unchanged, replaceStep) : this.unchanged;
   }
 
   /** Returns the attempt in which everything that is scarce grows. */

@@ -2,6 +2,11 @@
 
 import { lastsFor, type Remedy, type RemedyKind, remedyKinds } from '../../model/results/remedy';
 
+interface RankedRemedy {
+  readonly remedy: Remedy;
+  readonly provenRemains: number;
+}
+
 /** Spreads a cost that is paid once over the `horizon` months that are planned. */
 export const monthlyShareOf = (cost: number, horizon: number) => cost / Math.max(1, horizon);
 
@@ -16,10 +21,7 @@ export function priceOf({ costPerMonth, costOnce, temporary }: Remedy, horizon: 
  * Returns those that leave the fewest proven shortages, the cheapest first and `objective` last. A remedy is left out
  * if it saves nothing against more nodes, or if it is only another one plus more.
  */
-export function offeredRemedies<Tried extends { readonly remedy: Remedy; readonly provenRemains: number }>(
-  all: readonly Tried[],
-  horizon: number,
-): Tried[] {
+export function offeredRemedies<Tried extends RankedRemedy>(all: readonly Tried[], horizon: number): Tried[] {
   const fewestRemains = Math.min(...all.map(({ provenRemains }) => provenRemains));
   const complete = all.filter(({ provenRemains }) => provenRemains === fewestRemains);
   const nodes = complete.find(({ remedy }) => remedy.kind === 'nodes')?.remedy;
@@ -58,6 +60,26 @@ export function recommendedOf(offered: readonly Remedy[], horizon: number): Reme
   const candidates = modest.length > 0 ? modest : safe;
   const longest = candidates.toSorted((a, b) => (b.untilMonth ?? 0) - (a.untilMonth ?? 0))[0];
   return (candidates.find((remedy) => lastsFor(remedy, horizon)) ?? longest)?.kind ?? null;
+}
+
+/**
+ * Returns true if no remedy that gives up safety can change the recommendation among `some`. Such a remedy is never
+ * recommended and is part of no safe one, so it could displace them only by leaving fewer proven shortages.
+ */
+export function hasSafeCure(some: readonly RankedRemedy[]): boolean {
+  return some.some(({ remedy, provenRemains }) => provenRemains === 0 && !remedy.givesUpSafety);
+}
+
+/** Returns true if `some` has only new nodes, and those are recommended before any larger machines that cost no less. */
+export function nodesWinTies(some: readonly RankedRemedy[], horizon: number): boolean {
+  const [{ remedy } = {}, other] = some;
+  return (
+    remedy?.kind === 'nodes' &&
+    other === undefined &&
+    remedy.remains.length === 0 &&
+    !remedy.isOutOfProportion &&
+    lastsFor(remedy, horizon)
+  );
 }
 
 /** Returns true if `whole` makes all changes of `part` and more, and ends no further shortage. */

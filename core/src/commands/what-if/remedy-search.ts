@@ -78,10 +78,11 @@ function wordsOf(steps: TriedProposal['steps'], cautions: readonly Wording[]) {
 export class RemedySearch {
   /** Why the last attempt that was judged is no remedy. */
   obstacle: RemedyObstacle;
-  private readonly cures: Cures;
+  readonly cures: Cures;
   private readonly descriptionOf: (proposal: Proposal) => Description;
   private readonly nodes = once(() => this.judged('nodes', this.cures.unchanged));
   private readonly setting = once(() => this.completed('setting', this.cures.setting()));
+  private readonly objective = once(() => this.completed('objective', this.cures.objective()));
   /** The mix and the option in which every machine grows are often the same attempt. */
   private readonly withMachines = remembered((attempt: TriedProposal) => this.completed('machines', attempt));
   private readonly horizon: number;
@@ -101,7 +102,7 @@ export class RemedySearch {
 
   /** Returns the remedy of a kind. If it leaves a shortage of memory, it also lowers the caches. */
   tried(kind: RemedyKind): TriedRemedy | undefined {
-    return kind === 'objective' ? this.completed(kind, this.cures.objective()) : this[kind]();
+    return this[kind]();
   }
 
   /**
@@ -110,7 +111,7 @@ export class RemedySearch {
    */
   private machines(): TriedRemedy | undefined {
     const { cures } = this;
-    const mix = cures.cheapestMix(this.setting() !== undefined);
+    const mix = cures.cheapestMix(!cures.givesUpSafety('setting') && this.setting() !== undefined);
     const speedsUp =
       cures.weighsMachines(mix, 'tikv') &&
       cures.forDiskSpeed(mix).some((way) => way && cures.beatsNodes(way, mix, 'tikv'));

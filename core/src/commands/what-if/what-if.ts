@@ -40,7 +40,7 @@ import { type CapacityHeadline, filesHeadline, triedHeadline } from './headline'
 import { addressNotes, removalNotes } from './machine-notes';
 import { type ProposalWithParts, Proposer, withAllParts } from './proposing';
 import { type ProspectOptions, type Prospects, prospectsOf } from './prospects';
-import { noRemedies, type Remedies, remediesOf } from './remedies';
+import { noRemedies, type Remedies, remediesOf, tryingAll } from './remedies';
 import { asReplacement, inPlaceNote, setsHardware } from './replacement';
 import { savingOf } from './saving';
 
@@ -153,7 +153,7 @@ export class WhatIf {
         this.proposer.withoutDumps(),
       ));
     this.remedyCache.set(horizon, remedies);
-    return remedies;
+    return yield* tryingAll(remedies);
   }
 
   /** Returns what each remedy would write into the files. */

@@ -79,22 +79,42 @@ export function lastsFor({ untilMonth }: Remedy, horizon: number): boolean {
   return untilMonth === null || untilMonth > horizon;
 }
 
+/**
+ * The key of the options that were tried to find the recommended one, if others were left out. Reading `remedies` then
+ * tries those too. No copy and no JSON of an answer has this key.
+ */
+export const triedFirst = Symbol('options tried first');
+
 /** The options of an answer. Before they are tried, there are none. */
-interface Options {
+export interface RemedyChoice {
   readonly remedies: readonly Remedy[];
   readonly recommended: RemedyKind | null;
+  /** `hasAllSafe` is true if only options that give up safety were left out. */
+  readonly [triedFirst]?: { readonly remedies: readonly Remedy[]; readonly hasAllSafe: boolean } | undefined;
 }
 
 /** Returns the remedy of a kind, by default the recommended one. */
 export function chosenRemedy(
-  { remedies, recommended }: Options,
-  kind: RemedyKind | null = recommended,
+  options: RemedyChoice,
+  kind: RemedyKind | null = options.recommended,
 ): Remedy | undefined {
-  return remedies.find((remedy) => remedy.kind === kind);
+  const isChosen = (remedy: Remedy) => remedy.kind === kind;
+  return options[triedFirst]?.remedies.find(isChosen) ?? options.remedies.find(isChosen);
+}
+
+/** Returns true if an answer has any option. */
+export function hasRemedy(options: RemedyChoice): boolean {
+  return (options[triedFirst] ?? options).remedies.length > 0;
+}
+
+/** Returns true if an option changes a setting. */
+export function isChangedBy(options: RemedyChoice, key: string): boolean {
+  const changesIt = ({ changes }: Remedy) => changes.some((change) => change.key === key);
+  return options[triedFirst]?.remedies.some(changesIt) || options.remedies.some(changesIt);
 }
 
 /** Returns the options that screens list: the recommended one first, and none that nobody would choose. */
-export function shownRemedies(options: Options): Remedy[] {
+export function shownRemedies(options: RemedyChoice): Remedy[] {
   const first = chosenRemedy(options);
   const others = options.remedies.filter(
     (remedy) => remedy !== first && (!remedy.isOutOfProportion || first?.isOutOfProportion),

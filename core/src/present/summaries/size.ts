@@ -2,6 +2,7 @@
 
 import { withFields } from '../../base/collections/lazy-fields';
 import { formatIn, message, tr, trAs } from '../../base/messages/message';
+import { hasRemedy } from '../../model/results/remedy';
 import type { SizeResult } from '../../model/results/size-result';
 import type { Summary } from '../summary';
 import { diskContentsTable } from './disk-contents/account';
@@ -52,7 +53,9 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
 }
 
 /** Returns true if the actions answer the headline, so that errors in the files must not replace them. */
-function comesBeforeErrors({ cure, remedies, needs, outcome: { decidedBy } }: SizeResult): boolean {
+function comesBeforeErrors(result: SizeResult): boolean {
+  const { cure, needs, outcome } = result;
+  const { decidedBy } = outcome;
   const isOfLoad = decidedBy === 'memory' || decidedBy === 'query-load' || decidedBy === 'tiflash-load';
-  return isOfLoad || cure !== undefined || remedies.length > 0 || needs.some(({ short }) => short);
+  return isOfLoad || cure !== undefined || hasRemedy(result) || needs.some(({ short }) => short);
 }

@@ -4,7 +4,7 @@ import { type Message, message, tr } from '../../../base/messages/message';
 import { printBytes } from '../../../base/units/print';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { cappedStores } from '../../../input/config/capped-stores';
-import type { SizeResult } from '../../../model/results/size-result';
+import { isChangedBy, type RemedyChoice } from '../../../model/results/remedy';
 import { isOrderForSpace, type Order } from '../order';
 
 const note = tr(
@@ -12,15 +12,10 @@ const note = tr(
 );
 
 /** Returns the note if TiKV lacks space, unless a remedy already raises the setting. */
-export function capacityNotes(
-  cluster: Cluster,
-  orders: readonly Order[],
-  { remedies }: Pick<SizeResult, 'remedies'>,
-): Message[] {
-  const isRaised = remedies.some(({ changes }) => changes.some(({ key }) => key === 'raftstore.capacity'));
-  if (isRaised || !orders.some((order) => order.short && isOrderForSpace(order))) return [];
+export function capacityNotes(cluster: Cluster, orders: readonly Order[], found: RemedyChoice): Message[] {
+  if (!orders.some((order) => order.short && isOrderForSpace(order))) return [];
   const [smallest] = cappedStores(cluster).sort((a, b) => a.capacityBytes - b.capacityBytes);
-  return smallest
+  return smallest && !isChangedBy(found, 'raftstore.capacity')
     ? [message(note, { store: smallest.store.id, bytes: printBytes(smallest.capacityBytes, 'binary') })]
     : [];
 }

@@ -4,6 +4,7 @@ import { newLocationsText } from '../../../answers/size/order';
 import { dueReplacement } from '../../../answers/size/verdict/out-of-service';
 import { message, render, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
+import { hasRemedy } from '../../../model/results/remedy';
 import type { SizeResult } from '../../../model/results/size-result';
 import { countedName } from '../../../model/sizing/components';
 import type { Statement } from '../../summary';
@@ -61,23 +62,16 @@ export function actionStatements(result: SizeResult, options: SummaryOptions): S
 }
 
 /** Returns the actions for a shortage that has no option, and for nodes that are out of service. */
-function untriedActions({
-  needs,
-  additions,
-  outcome,
-  remedies,
-  costsQuorum,
-  memoryByProcess,
-  today,
-}: SizeResult): Statement[] {
+function untriedActions(result: SizeResult): Statement[] {
+  const { needs, additions, outcome, costsQuorum, today } = result;
   // The reason already says to change the placement rules first.
   if (costsQuorum) return [];
   const lacksMemory =
     outcome.conditions.some(({ what, status }) => what === 'memory' && status === 'failed') &&
     !needs.some(({ short, because }) => short && because === 'memory');
-  const isAdvised = () => remedies.length > 0 || memoryByProcess.some(({ advice }) => advice);
+  const isAdvised = () => hasRemedy(result) || result.memoryByProcess.some(({ advice }) => advice);
   const orders = needs
-    .filter(({ short, outOfService }) => short !== null && (remedies.length === 0 || outOfService))
+    .filter(({ short, outOfService }) => short !== null && (!hasRemedy(result) || outOfService))
     .flatMap((need) => {
       const { component, count, present, outOfService } = need;
       const places = newLocationsText(need);
@@ -107,7 +101,7 @@ function untriedActions({
 
 /** Points to `survive` if a failure gives the headline, and neither a fix nor an option is known to help. */
 function failureSteps(result: SizeResult, options: SummaryOptions): Statement[] {
-  if (!isFailureHeadline(result) || result.cure || result.remedies.length > 0) return [];
+  if (!isFailureHeadline(result) || result.cure || hasRemedy(result)) return [];
   const title = render(message(messages.seeFailures), options.language);
   return stepStatements('see-failures', [
     { title, commands: [commandForSameCluster(result, options, 'survive')] },

@@ -5,7 +5,13 @@ import { withFields } from '../../../base/collections/lazy-fields';
 import { type Language, type Message, message, type Template, tr } from '../../../base/messages/message';
 import { asClause, paragraph } from '../../../base/messages/punctuation';
 import { printHardwareBytes, printNumber } from '../../../base/units/print';
-import { chosenRemedy, type Remedy, shownRemedies } from '../../../model/results/remedy';
+import {
+  chosenRemedy,
+  type Remedy,
+  type RemedyChoice,
+  shownRemedies,
+  triedFirst,
+} from '../../../model/results/remedy';
 import type { SizeResult } from '../../../model/results/size-result';
 import { componentNames } from '../../../model/sizing/components';
 import type { Statement } from '../../summary';
@@ -32,14 +38,16 @@ const messages = {
   dates: tr('The order has these dates:'),
 };
 
-export function optionStatements(result: SizeResult, language: Language): Statement[] {
+export function optionStatements(result: SizeResult & RemedyChoice, language: Language): Statement[] {
   const { purchases = [] } = result.additions.length > 0 ? (chosenRemedy(result) ?? {}) : {};
   const table = hasSchedule(purchases)
     ? () => ordersTable(purchases, result, language) ?? { columns: [], rows: [] }
     : undefined;
   // The headline and the reason have the dates of a single order, unless it is for an event.
   const isTableNews = purchases.length > 1 || purchases.some(({ event, until }) => event ?? until);
-  const remedies = shownRemedies(result);
+  const early = result[triedFirst];
+  const known = shownRemedies({ remedies: (early ?? result).remedies, recommended: result.recommended });
+  const remedies = early ? known.slice(0, 1) : known;
   const [first] = remedies;
   const memory = first?.parts?.memory;
   const memoryStep = statementsOf(
@@ -62,20 +70,32 @@ export function optionStatements(result: SizeResult, language: Language): Statem
     return memory && isOfMemory && isGuessed ? messages.otherGuess : undefined;
   };
   const isOfMemory = result.outcome.decidedBy === 'memory';
+  const statementOf = (remedy: Remedy, index: number): Statement => ({
+    id: 'option',
+    topic: `option:${remedy.kind}`,
+    part: 'todo',
+    // Giving up safety is no advice, so it is offered only if nothing else is.
+    rank: index > 0 && remedy.givesUpSafety ? 'detail' : 'main',
+    isAlternative: index > 0,
+    text: optionText(ownPart(remedy), index, frameOf(remedy, index), result, language),
+    table: index === 0 && isTableNews ? table : undefined,
+  });
+  const alternatives: Statement = {
+    id: 'option',
+    topic: 'option',
+    part: 'todo',
+    isAlternative: true,
+    text: '',
+    // A first screen shows no alternative that gives up safety. It tries those only to place a safe one among them.
+    standsFor: (isWhole) =>
+      !isWhole && early?.hasAllSafe && known.length === 1
+        ? undefined
+        : shownRemedies(result).map(statementOf).slice(1),
+  };
   return [
     ...(isOfMemory ? memoryStep : []),
-    ...remedies.map(
-      (remedy, index): Statement => ({
-        id: 'option',
-        topic: `option:${remedy.kind}`,
-        part: 'todo',
-        // Giving up safety is no advice, so it is offered only if nothing else is.
-        rank: index > 0 && remedy.givesUpSafety ? 'detail' : 'main',
-        isAlternative: index > 0,
-        text: optionText(ownPart(remedy), index, frameOf(remedy, index), result, language),
-        table: index === 0 && isTableNews ? table : undefined,
-      }),
-    ),
+    ...remedies.map(statementOf),
+    ...(early ? [alternatives] : []),
     ...(isOfMemory ? [] : memoryStep),
     ...statementsOf(
       { id: 'order-dates', topic: 'date:orders', part: 'why', table },

@@ -11,7 +11,7 @@ import { printHardwareBytes, printMostShare, printNumber, printShare } from '../
 import { type Budget, storeComponents } from '../../../model/results/budget';
 import { shortageMark } from '../../../model/results/outcome';
 import { countAfter } from '../../../model/results/proposal/saving';
-import { chosenRemedy, type Remedy } from '../../../model/results/remedy';
+import { chosenRemedy, type Remedy, type RemedyChoice } from '../../../model/results/remedy';
 import type { Component } from '../../../model/results/resource';
 import { dateAfter, monthName } from '../../../model/results/size/dates';
 import type { Need, QuickSizeResult, SizeResult } from '../../../model/results/size-result';
@@ -318,15 +318,14 @@ function cpuCell({ uses, needs, outcome }: QuickSizeResult, component: Component
 }
 
 /** Returns the recommended option if nodes are short, and if it does more than to add them. */
-export function otherThanNodes({
-  needs,
-  remedies = [],
-  recommended = null,
-}: QuickSizeResult): Remedy | undefined {
-  return recommended !== 'nodes' && needs.some(({ short }) => short)
-    ? chosenRemedy({ remedies, recommended })
+export function otherThanNodes(result: QuickSizeResult): Remedy | undefined {
+  return hasOptions(result) && result.recommended !== 'nodes' && result.needs.some(({ short }) => short)
+    ? chosenRemedy(result)
     : undefined;
 }
+
+const hasOptions = (result: QuickSizeResult): result is QuickSizeResult & RemedyChoice =>
+  'remedies' in result && result.recommended !== undefined;
 
 /** Returns the count of a component after the saving or the recommended option, or else that of its order. */
 function neededCount(result: QuickSizeResult, need: QuickSizeResult['needs'][number]): number {
