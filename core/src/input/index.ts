@@ -9,7 +9,7 @@ export { clusterId } from './cluster/cluster-id';
 export { filesOf, isDescribedIn, isIn } from './cluster/described-in';
 export { isMachineLevel, rankOf } from './cluster/level-names';
 export type { Sourced, ValueOrigin } from './cluster/source';
-export { standInsOf } from './cluster/stand-ins';
+export { isStandIn, standInsOf } from './cluster/stand-ins';
 export { type NamedSetting, settingsNamed, similarSetting } from './config/find-key';
 export { configHelp } from './config/help';
 export { mayHaveDeliveries } from './formats/gitops';

@@ -8,6 +8,7 @@ import { remembered } from '#core/base';
 import type { DocumentAnalysis, OpenDocument } from './documents/document';
 import { CancellationTokenSource } from './protocol-values';
 import { languageOf, type Session } from './session';
+import { hasVerdict } from './work/document-clusters';
 import type { JobAnswerOf, JobName, JobParamsOf } from './work/jobs';
 
 /** The debounce delay after an edit. A job that takes a second must not start on every keystroke. */
@@ -49,14 +50,62 @@ export async function answerWhenIdle<W extends AutomaticJob>(
     if (token.isCancellationRequested) return undefined;
     const reading = session.documents.read(document);
     if (reading.hasSyntaxError) return lastAnswer(document, job, params);
+    const { revision } = document;
+    if (job === 'survival') await verdictFirst(session, document);
+    if (document.revision !== revision) continue;
     const answer = await askOnce(session, document, job, params);
     // There is no answer if a request for a newer text has replaced this job. So try again if the text has changed.
     if (answer !== undefined || session.documents.read(document) === reading) return answer;
   }
 }
 
+/**
+ * Works like `answerWhenIdle`, but asks the worker at once. An answer that equals the last one cannot make a lens flicker,
+ * so only another answer waits for the pause.
+ */
+export async function answerEarly<W extends AutomaticJob>(
+  session: Session,
+  document: OpenDocument,
+  job: W,
+  params: SpecificParams<W>,
+  token: CancellationToken,
+): Promise<JobAnswerOf<W> | undefined> {
+  const { bursts, documents } = session;
+  const [shown, key] = [shownOf(document), answerKey(job, params)];
+  await bursts.settled();
+  if (token.isCancellationRequested) return undefined;
+  const reading = documents.startLoading(document) ? undefined : documents.read(document);
+  if (reading?.hasSyntaxError === false) {
+    const answer = await askOnce(session, document, job, params);
+    const isCurrent = answer !== undefined && document.currentReading === reading;
+    if (isCurrent && JSON.stringify(shown.get(key)) === JSON.stringify(answer)) return answer;
+  }
+  const answer = await answerWhenIdle(session, document, job, params, token);
+  if (answer === undefined) return undefined;
+  if (!shown.has(key) || !document.currentReading?.hasSyntaxError) shown.set(key, answer);
+  return shown.get(key) as JobAnswerOf<W>;
+}
+
+/** The answers that `answerEarly` has last returned. `lastAnswer` may be one for a half-typed text, which nobody saw. */
+const shownOf = remembered((_: OpenDocument) => new Map<string, unknown>());
+
+/**
+ * Has the worker judge the document's first cluster, if a lens shows that. Call this before a long job, because the user
+ * watches that lens, and the jobs share one thread.
+ */
+export async function verdictFirst(session: Session, document: OpenDocument): Promise<void> {
+  const { client, documents, settings } = session;
+  if (!client.refreshesCodeLenses || !settings.of(document.uri).codeLens.enabled) return;
+  if (documents.startLoading(document)) await documents.readWhenLoaded(document);
+  if (!documents.has(document)) return;
+  const { hasSyntaxError, clusters } = documents.read(document);
+  if (hasSyntaxError || clusters[0] === undefined || !hasVerdict(clusters[0])) return;
+  // The request of the lens reports a failure.
+  await askOnce(session, document, 'verdict', { cluster: 0 }).catch(() => {});
+}
+
 /** Waits until no open file, such as a topology's plan, has been edited for a while. It reads no text meanwhile. */
-async function typingPause({ documents, host }: Session): Promise<void> {
+export async function typingPause({ documents, host }: Session): Promise<void> {
   const lastEditMs = () => Math.max(...documents.all().map((one) => one.editedAtMs));
   for (let editedAtMs = Number.NEGATIVE_INFINITY; editedAtMs < lastEditMs(); ) {
     editedAtMs = lastEditMs();

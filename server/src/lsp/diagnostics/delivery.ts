@@ -7,6 +7,7 @@
 import type { Diagnostic } from 'vscode-languageserver';
 import type { OpenDocument } from '../documents/document';
 import { prepareCosts } from '../hover/finding-costs';
+import { verdictFirst } from '../idle-answer';
 import type { Session } from '../session';
 import { warmUpOnLongFile } from '../warm-up';
 import { documentDiagnostics } from './document-diagnostics';
@@ -77,6 +78,7 @@ function completeAfterPause(session: Session, document: OpenDocument): void {
   const isCurrent = () =>
     documents.has(document) && latestWaits.get(document) === wait && document.revision === wait.revision;
   const complete = async () => {
+    if (isCurrent()) await verdictFirst(session, document);
     if (isCurrent()) await completeReading(session, document);
     if (!isCurrent()) return;
     const { diagnostics } = documentDiagnostics(session, document);

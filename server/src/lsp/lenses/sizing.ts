@@ -6,7 +6,7 @@ import { ignoredValues, unreadFiles } from '#core/workspace';
 import { commands } from '../../protocol/requests';
 import { askArguments } from '../command-links';
 import type { DocumentAnalysis, OpenDocument } from '../documents/document';
-import { askOnce, inTurn } from '../idle-answer';
+import { askOnce, inTurn, verdictFirst } from '../idle-answer';
 import type { Session } from '../session';
 import { clustersWithSectionsIn } from '../work/document-clusters';
 import type { PlacedRow } from '../work/sizing/size-rows';
@@ -43,6 +43,8 @@ async function completeRows(
   document: OpenDocument,
   reading: DocumentAnalysis,
 ): Promise<void> {
+  await verdictFirst(session, document);
+  if (document.currentReading !== reading) return;
   const { rows } = (await askOnce(session, document, 'sizeRows', { isQuick: false })) ?? {};
   if (rows === undefined || JSON.stringify(rows) === JSON.stringify(rowsByReading.get(reading))) return;
   rowsByReading.set(reading, rows);

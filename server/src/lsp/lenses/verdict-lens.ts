@@ -3,7 +3,7 @@ import { width } from '#core/model';
 import type { ReportPlace } from '../../protocol/report-place';
 import { sendStatus } from '../diagnostics/status';
 import type { OpenDocument } from '../documents/document';
-import { answerWhenIdle } from '../idle-answer';
+import { answerEarly, answerWhenIdle, typingPause } from '../idle-answer';
 import type { Session } from '../session';
 import type { ClusterVerdict } from '../work/verdict';
 import { fitTitle } from './lens-line';
@@ -14,7 +14,7 @@ import { fitTitle } from './lens-line';
  */
 export type VerdictSlot = 'alone' | 'worst' | 'other';
 
-/** The time to wait for the final verdict. A cached simulation arrives within this time, so the lens does not flicker. */
+/** The wait for the final verdict once typing has paused. A cached simulation arrives within it, so no lens flickers. */
 const graceMs = 20;
 
 /**
@@ -28,12 +28,15 @@ export async function lensVerdict(
   token: CancellationToken,
 ): Promise<ClusterVerdict | undefined> {
   const { client, connection, documents, host, log } = session;
-  const preliminary = await answerWhenIdle(session, document, 'verdict', { cluster: clusterIndex }, token);
+  const preliminary = await answerEarly(session, document, 'verdict', { cluster: clusterIndex }, token);
   if (preliminary === undefined) return undefined;
-  const finalPromise = answerWhenIdle(session, document, 'survival', { cluster: clusterIndex }, token);
-  const timeouts = client.refreshesCodeLenses
-    ? [new Promise<undefined>((end) => host.after(graceMs, () => end(undefined)))]
-    : [];
+  const ask = preliminary.isPending ? answerEarly : answerWhenIdle;
+  const finalPromise = ask(session, document, 'survival', { cluster: clusterIndex }, token);
+  const timeout = async () => {
+    await typingPause(session);
+    return new Promise<undefined>((end) => host.after(graceMs, () => end(undefined)));
+  };
+  const timeouts = preliminary.isPending && client.refreshesCodeLenses ? [timeout()] : [];
   // `isPending` means that the verdict still lacks a simulation.
   const displayed =
     (preliminary.isPending && (await Promise.race([finalPromise, ...timeouts]))) || preliminary;

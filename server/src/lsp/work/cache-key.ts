@@ -1,16 +1,54 @@
 /** Decides which edits change no answer, so that a kept answer still serves. */
 
-import { type Pair, parseTomlText, remembered, render } from '#core/base';
+import { cached, type Pair, parseTomlText, remembered, render } from '#core/base';
 import { clusterErrors } from '#core/check';
-import type { Cluster, Plan } from '#core/input';
+import { type Cluster, isMachineLevel, isStandIn, type Plan } from '#core/input';
 import { ignoredValues, overlayNotes, unreadFiles, type Workspace } from '#core/workspace';
+import { mentionsIn } from './renames/mentions';
 
 /** The number of answers that a cache of the side bar keeps. With fewer than it has clusters, each showing starts anew. */
 export const keptClusters = 64;
 
 /** Returns the cache key of an answer about a cluster. Places are omitted, so an edit that only moves text keeps the key. */
 export function answerCacheKey(cluster: Cluster, plan: Plan | undefined, request: object): string {
-  return `${keyOf(request)} ${cachedKeyOf(cluster)} ${plan && cachedKeyOf(plan)}`;
+  return writtenParts(cluster, plan, request)
+    .map(({ shape, hostLabels }) => shape + hostLabels.map(keyOfText).join())
+    .join(' ');
+}
+
+/** A key whose `shape` has a number in the place of each of the `names`. */
+export interface NamelessKey {
+  readonly shape: string;
+  readonly names: readonly string[];
+}
+
+/** Every version of TiKV and PD accepts such a value. Any other may be an error. */
+const plainValue = /^[a-z\d](?:[\w.-]*[a-z\d])?$/i;
+
+/**
+ * Works like `answerCacheKey`, but says of the host labels only which of them are equal, exactly or as PD compares them.
+ * A value stays in the key if any other text holds it, such as an address or a placement rule. The values of coarser
+ * levels always stay, because they are sorted and may name a city or a cloud's zone.
+ */
+export function namelessKey(cluster: Cluster, plan: Plan | undefined, request: object): NamelessKey {
+  const parts = writtenParts(cluster, plan, request);
+  const isUsedElsewhere = mentionsIn(parts.flatMap(({ texts }) => [...texts]));
+  const [keys, numbers, names] = [new Map<string, string>(), new Map<string, number>(), [] as string[]];
+  const keyOfName = (name: string) =>
+    !plainValue.test(name) || isStandIn(name.toLowerCase()) || isUsedElsewhere(name)
+      ? keyOfText(name)
+      : `${names.push(name)}=${cached(numbers, name.toLowerCase(), () => numbers.size)}`;
+  const shapes = parts.map(
+    ({ shape, hostLabels }) =>
+      shape + hostLabels.map((name) => cached(keys, name, () => keyOfName(name))).join(),
+  );
+  return { shape: shapes.join(' '), names };
+}
+
+/** Returns all texts in an answer. */
+export function textsIn(answer: unknown): string[] {
+  const { texts, hostLabels } = written(answer);
+  return [...texts, ...hostLabels];
 }
 
 /** Returns the key of all clusters of a workspace. */
@@ -20,14 +58,22 @@ export function clustersKey({ clusters, plans }: Workspace, request: object): st
 
 /** Returns the key of an answer that also depends on errors and on unread files. A wrong log level can be such an error. */
 export function checkedCacheKey(cluster: Cluster, workspace: Workspace, request: object): string {
-  const faults = [
+  return answerCacheKey(cluster, workspace.plans.get(cluster), [request, faultsOf(cluster, workspace)]);
+}
+
+/** Works like `checkedCacheKey`, but returns a `namelessKey`. */
+export function checkedNamelessKey(cluster: Cluster, workspace: Workspace, request: object): NamelessKey {
+  return namelessKey(cluster, workspace.plans.get(cluster), [request, faultsOf(cluster, workspace)]);
+}
+
+function faultsOf(cluster: Cluster, workspace: Workspace): unknown[] {
+  return [
     ...clusterErrors(cluster, workspace).map(({ code }) => code),
     ...unreadFiles(cluster, workspace).map(({ reason }) => render(reason, 'en')),
     ...overlayNotes(cluster, workspace).map((note) => render(note, 'en')),
     // An answer names these by their lines, which the key of the plan omits.
     ...ignoredValues(cluster, workspace).map(({ line }) => line),
   ];
-  return answerCacheKey(cluster, workspace.plans.get(cluster), [request, faults]);
 }
 
 /** The settings that only the rules read. Every other setting counts, also an unknown one. */
@@ -42,10 +88,34 @@ const settingsWithoutEffect: ReadonlySet<string> = new Set([
   'instance.tidb_slow_log_threshold',
 ]);
 
-const cachedKeyOf = remembered((value: object) => keyOf(value));
+/** What `keyOf` finds in a value: the values of the host labels in their order, and all other texts. */
+interface Found {
+  readonly hostLabels: string[];
+  readonly texts: Set<string>;
+}
+
+/** The value of a host label in a tree. */
+class HostLabel {
+  constructor(readonly value: string) {}
+}
+
+/** Writes a value. Its `shape` has `#` in the place of each host label. */
+function written(value: unknown): Found & { readonly shape: string } {
+  const found: Found = { hostLabels: [], texts: new Set() };
+  return { shape: keyOf(value, found), ...found };
+}
+
+function writtenParts(cluster: Cluster, plan: Plan | undefined, request: object) {
+  return [written(request), writtenOnce(cluster), ...(plan ? [writtenOnce(plan)] : [])];
+}
+
+const writtenOnce = remembered((value: object) => written(value));
 
 /** A keystroke leaves most maps of a file the same objects, and a cluster points to each from several places. */
-const keyOfMap = remembered((map: object) => keyOf(contentOf(map)));
+const writtenMap = remembered((map: object) => written(contentOf(map)));
+
+/** The length marks the end of a text, so that nothing needs to be escaped. */
+const keyOfText = (text: string) => `${text.length}"${text}`;
 
 let tableCount = 0;
 
@@ -53,21 +123,42 @@ let tableCount = 0;
 const keyOfTable = remembered((_: object) => `table ${++tableCount}`);
 
 /** Writes a value without its places. `JSON.stringify` with a replacer takes several times as long on a large cluster. */
-function keyOf(value: unknown): string {
-  // The length marks the end of a text, so that nothing needs to be escaped.
-  if (typeof value === 'string') return `${value.length}"${value}`;
+function keyOf(value: unknown, found: Found): string {
+  if (typeof value === 'string') {
+    found.texts.add(value);
+    return keyOfText(value);
+  }
   if (typeof value !== 'object' || value === null) return typeof value === 'function' ? '' : String(value);
+  if (value instanceof HostLabel) {
+    found.hostLabels.push(value.value);
+    return '#';
+  }
   if ('ids' in value && ArrayBuffer.isView(value.ids)) return keyOfTable(value);
-  if (Array.isArray(value)) return `[${value.map(keyOf).join()}]`;
-  if ('pairs' in value && 'block' in value) return keyOfMap(value);
+  if (Array.isArray(value)) return `[${value.map((item) => keyOf(item, found)).join()}]`;
+  if ('pairs' in value && 'block' in value) {
+    const { shape, hostLabels, texts } = writtenMap(value);
+    for (const label of hostLabels) found.hostLabels.push(label);
+    for (const text of texts) found.texts.add(text);
+    return shape;
+  }
   const content = contentOf(value);
-  if (content !== value) return keyOf(content);
+  if (content !== value) return keyOf(content, found);
+  const host = hostLabelOf(value);
   let fields = '';
   for (const name in value) {
     const field: unknown = value[name as keyof typeof value];
-    if (field !== undefined) fields += `${name.length}"${name}${keyOf(field)},`;
+    // The place of a label's value is a node with the same text.
+    const own =
+      host && (name === 'value' || name === 'valueAt') && contentOf(field) === host.value ? host : field;
+    if (own !== undefined) fields += `${keyOfText(name)}${keyOf(own, found)},`;
   }
   return `{${fields}}`;
+}
+
+function hostLabelOf(label: object): HostLabel | undefined {
+  return 'valueAt' in label && 'key' in label && 'value' in label && isMachineLevel(String(label.key))
+    ? new HostLabel(String(label.value))
+    : undefined;
 }
 
 /**
@@ -89,7 +180,10 @@ function contentOf(value: unknown): unknown {
 function entriesOf(pairs: readonly Pair[], parent = ''): unknown[] {
   return pairs.flatMap(({ key, value }) => {
     const name = key.kind === 'scalar' ? key.text : '';
-    if (settingsWithoutEffect.has(name) || settingsWithoutEffect.has(`${parent}.${name}`)) return [];
+    const path = `${parent}.${name}`;
+    if (settingsWithoutEffect.has(name) || settingsWithoutEffect.has(path)) return [];
+    const level = /(?:^|\.)labels\.(.+)/.exec(path)?.[1];
+    if (level && value?.kind === 'scalar' && isMachineLevel(level)) return [[key, new HostLabel(value.text)]];
     // A manifest has its settings, and their comments, in a string of TOML.
     const toml = name === 'config' && value?.kind === 'scalar' ? parseTomlText(value.text) : undefined;
     const content = toml?.problems.length === 0 ? toml.root : value;

@@ -31,6 +31,8 @@ export interface JobRequest<W extends JobName> {
 
 interface PendingJob {
   readonly request: JobRequest<JobName>;
+  /** The revision of the document when the job began. */
+  readonly revision: number;
   /** Resolves the caller's promise. The answer is undefined if the job was cancelled or the worker ended unexpectedly. */
   readonly settle: (answer: unknown) => void;
   readonly fail: (error: Error) => void;
@@ -70,11 +72,12 @@ export class JobRunner {
     if (request.yieldsToOthers && this.pendingJobs.size > 0)
       return this.whenIdle().then(() => this.run(request));
     const key = replacementKey(request);
-    for (const [id, { request: olderRequest }] of this.pendingJobs)
-      if (olderRequest.yieldsToOthers || replacementKey(olderRequest) === key) this.cancel(id);
+    for (const [id, older] of this.pendingJobs)
+      if (older.request.yieldsToOthers || replacementKey(older.request) === key || isInTheWay(older, request))
+        this.cancel(id);
     const id = ++this.lastId;
     return new Promise<unknown>((settle, fail) => {
-      this.pendingJobs.set(id, { request, settle, fail });
+      this.pendingJobs.set(id, { request, revision: request.document.revision, settle, fail });
       request.token?.onCancellationRequested(() => this.cancel(id));
       this.dispatch(id, request);
     }) as Promise<JobAnswerOf<W> | undefined>;
@@ -187,6 +190,16 @@ export class JobRunner {
     const program = new WorkerProgram(this.host, (message) => this.handleMessage(message));
     return { post: (message) => program.handleMessage(message), end: () => {} };
   }
+}
+
+/** The hover of an older text's verdict would slow down the new verdict, and is replaced only after that. */
+function isInTheWay({ request, revision }: PendingJob, { job, document }: JobRequest<JobName>): boolean {
+  return (
+    job === 'verdict' &&
+    request.job === 'survival' &&
+    request.document === document &&
+    revision !== document.revision
+  );
 }
 
 /**

@@ -29,8 +29,13 @@ export class LruCache<T> {
     }
   }
 
-  has(key: string): boolean {
-    return this.answers.has(key);
+  /** Returns the cached answer for `key`, and computes nothing. */
+  peek(key: string): T | undefined {
+    return this.answers.get(key);
+  }
+
+  delete(key: string): void {
+    this.answers.delete(key);
   }
 
   private storeAsNewest(key: string, answer: T): T {

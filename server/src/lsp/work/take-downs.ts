@@ -3,9 +3,9 @@ import type { Analysis } from '#core/check';
 import { describeCluster, resolveFailure } from '#core/model';
 import { openIn, unreadParts } from '#core/workspace';
 import { isLink } from '../../protocol/run-name';
-import { answerCacheKey, keptClusters } from './cache-key';
+import { keptClusters, namelessKey } from './cache-key';
 import { clustersOfDocument } from './document-clusters';
-import { LruCache } from './lru-cache';
+import { RenamedCache } from './renames/renamed-cache';
 import type { VerdictJobParams } from './verdict';
 
 export interface TakeDownsJobParams extends VerdictJobParams {
@@ -15,7 +15,7 @@ export interface TakeDownsJobParams extends VerdictJobParams {
 
 type TakeDownsByNodeId = ReadonlyMap<string, TakeDown>;
 
-const takeDownCache = new LruCache<TakeDownsByNodeId>(keptClusters);
+const takeDownCache = new RenamedCache<TakeDownsByNodeId>(keptClusters);
 
 /**
  * Returns whether each machine can be taken down now, by node id. Returns an empty map if a file was not fully read, or
@@ -31,10 +31,14 @@ export function* takeDowns(
   if (!openIn(analysis, cluster).ok || unreadParts(cluster, analysis).length > 0) return new Map();
   if (fail.some(isLink)) return new Map();
   const plan = analysis.plans.get(cluster);
-  return yield* takeDownCache.getOrCompute(answerCacheKey(cluster, plan, { language, fail }), () => {
-    const described = describeCluster(cluster, plan);
-    const resolvedFailures = fail.map((failurePath) => resolveFailure(described, failurePath));
-    const downDomains = resolvedFailures.flatMap((domains) => (domains.ok ? domains.result : []));
-    return judgingTakeDowns(described, downDomains, language);
-  });
+  return yield* takeDownCache.getOrCompute(
+    namelessKey(cluster, plan, { language, fail }),
+    () => {
+      const described = describeCluster(cluster, plan);
+      const resolvedFailures = fail.map((failurePath) => resolveFailure(described, failurePath));
+      const downDomains = resolvedFailures.flatMap((domains) => (domains.ok ? domains.result : []));
+      return judgingTakeDowns(described, downDomains, language);
+    },
+    (all) => all,
+  );
 }

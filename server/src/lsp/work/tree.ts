@@ -8,9 +8,9 @@ import { openIn } from '#core/workspace';
 import type { TreeRow } from '../../protocol/clusters';
 import type { ReportPlace } from '../../protocol/report-place';
 import { rangeIn } from '../convert';
-import { answerCacheKey, keptClusters } from './cache-key';
+import { keptClusters, namelessKey } from './cache-key';
 import { clustersOfDocument } from './document-clusters';
-import { LruCache } from './lru-cache';
+import { RenamedCache } from './renames/renamed-cache';
 import { type VerdictJobParams, verdict } from './verdict';
 
 export interface TreeJobParams
@@ -54,7 +54,7 @@ export function* tree(analysis: Analysis, params: TreeJobParams): Generator<unkn
   };
 }
 
-const machineCache = new LruCache<AnswerOutcome>(keptClusters);
+const machineCache = new RenamedCache<AnswerOutcome>(keptClusters);
 
 /** Returns the verdict on the loss of a machine if it is a ✓. */
 function* machineIfSurvived(
@@ -63,8 +63,10 @@ function* machineIfSurvived(
   language: Language,
 ): Generator<unknown, Headline | undefined> {
   const plan = analysis.plans.get(cluster);
-  const survival = yield* machineCache.getOrCompute(answerCacheKey(cluster, plan, { language }), () =>
-    machineSurvival(describeCluster(cluster, plan), language),
+  const survival = yield* machineCache.getOrCompute(
+    namelessKey(cluster, plan, { language }),
+    () => machineSurvival(describeCluster(cluster, plan), language),
+    (all) => all,
   );
   const outcome = errorsFirst(survival, cluster, analysis, language);
   return outcome.status === 'ok' ? outcome : undefined;

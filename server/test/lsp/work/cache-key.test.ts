@@ -1,7 +1,9 @@
 import { strict as assert } from 'node:assert';
+import { toEnd } from '#core/base/steps';
 import { chooseCluster } from '#core/workspace/choose-cluster';
 import { openWorkspace } from '#core/workspace/workspace';
-import { answerCacheKey } from '../../../src/lsp/work/cache-key';
+import { answerCacheKey, namelessKey } from '../../../src/lsp/work/cache-key';
+import { RenamedCache } from '../../../src/lsp/work/renames/renamed-cache';
 
 const topology = `server_configs:
   pd:
@@ -50,5 +52,52 @@ describe('an answer that the server has kept', () => {
   ] as const)
     it(`${holds ? 'is reused' : 'is recomputed'} after ${toml} in a manifest`, () => {
       assert.equal(basis(manifest(toml)) === basis(manifest('level = "info"')), holds);
+    });
+});
+
+describe('an answer after a host label is retyped', () => {
+  const keyOf = (labels: string) => {
+    const stores = labels
+      .split(' ')
+      .map(
+        (host, at) => `  - { host: 10.0.0.${at}, config: { server.labels: { zone: z1, host: ${host} } } }\n`,
+      );
+    const text = `global: { data_dir: /data/ssd1 }\npd_servers: [{ host: 10.0.1.1 }]\ntikv_servers:\n${stores.join('')}`;
+    const chosen = chooseCluster(openWorkspace([{ path: 'topology.yaml', text }], {}), undefined, 'proposed');
+    assert.ok(chosen.ok);
+    return namelessKey(chosen.result, undefined, {});
+  };
+  for (const [labels, answer, holds] of [
+    ['h1 h2 h30', 'Survives a host', true],
+    ['h1 h2 a', 'Survives a host', true],
+    ['h1 h2 h30', 'Losing h1 or h31', true],
+    ['h1 h2 h30', 'Losing host=H3.', false],
+    ['h1 h2 h30', 'Losing h…', false],
+    // The new name would come first in a sorted list.
+    ['h1 h2 a', 'Losing h1 and 2 more', false],
+    ['h1 h2 h2', 'Survives a host', false],
+    ['h1 h2 H2', 'Survives a host', false],
+    ['h1 h2 z1', 'Survives a host', false],
+    ['h1 h2 ssd1', 'Survives a host', false],
+    ['h1 h2 10.0.0.2', 'Survives a host', false],
+    ['h1 h2 h3-', 'Survives a host', false],
+    ['h1 h2 33', 'Survives a host', false],
+    ['h1 h2 new-tikv-1.invalid', 'Survives a host', false],
+  ] as const)
+    it(`“${answer}” for h1 h2 h3 ${holds ? 'is reused' : 'is recomputed'} for ${labels}`, () => {
+      const cache = new RenamedCache<string>(1);
+      const ask = (names: string, fresh: string) =>
+        toEnd(
+          cache.getOrCompute(
+            keyOf(names),
+            function* () {
+              yield;
+              return fresh;
+            },
+            (all) => all,
+          ),
+        );
+      ask('h1 h2 h3', answer);
+      assert.equal(ask(labels, 'new'), holds ? answer : 'new');
     });
 });

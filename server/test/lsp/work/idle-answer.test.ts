@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { CancellationToken } from 'vscode-languageserver';
 import type { OpenDocument } from '#server/lsp/documents/document';
-import { answerWhenIdle } from '#server/lsp/idle-answer';
+import { answerEarly, answerWhenIdle } from '#server/lsp/idle-answer';
 import type { Session } from '#server/lsp/session';
 
 describe('a verdict during a burst of 200 edits', () => {
@@ -42,5 +42,54 @@ describe('a verdict during a burst of 200 edits', () => {
       }
       await answer;
       assert.deepEqual([[...read], judged], [[200], [200]]);
+    });
+});
+
+describe('the verdict lens right after a key', () => {
+  for (const [answers, expected] of [
+    [['✓'], ['✓ at once']],
+    [['✕'], ['✕ after the pause']],
+    [
+      ['✕', '✕', '✓'],
+      ['✕ after the pause', '✕ at once', '✓ after the pause'],
+    ],
+  ] as const)
+    it(`shows ${expected.join(', ')} in place of ✓`, async () => {
+      const open = {
+        uri: '',
+        editedAtMs: Number.NEGATIVE_INFINITY,
+        lastAnswers: new Map(),
+        currentReading: {},
+      };
+      let [hasPaused, verdict] = [false, ''];
+      const session = {
+        host: {
+          nowMs: () => 0,
+          after: (_: number, task: () => void) => {
+            hasPaused = true;
+            task();
+          },
+        },
+        bursts: { settled: async () => {} },
+        client: {},
+        documents: { all: () => [open], read: () => open.currentReading, startLoading: () => false },
+        settings: { of: () => ({ language: 'en' }) },
+        jobRunner: { run: async () => verdict },
+      } as unknown as Session;
+      const shown = [];
+      for (verdict of ['✓', ...answers]) {
+        Object.assign(open, { editedAtMs: 0, currentReading: { hasSyntaxError: false } });
+        hasPaused = false;
+        const document = open as unknown as OpenDocument;
+        const answer = await answerEarly(
+          session,
+          document,
+          'verdict',
+          { cluster: 0 },
+          CancellationToken.None,
+        );
+        shown.push(`${answer} ${hasPaused ? 'after the pause' : 'at once'}`);
+      }
+      assert.deepEqual(shown.slice(1), expected);
     });
 });
