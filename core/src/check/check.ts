@@ -44,8 +44,8 @@ function offeredFixesOf(analysis: Analysis) {
  * Converts the findings of an analysis to plain data, in file order. Only the fixes in `offered` are listed. A file
  * that was read only because another file needs it (flag `companion`) is left out.
  */
-export function toCheckResult(analysis: Analysis, offered = offeredFixesOf(analysis)): CheckResult {
-  const files: CheckedFile[] = analysis.files
+export function checkedFilesOf(analysis: Analysis, offered = offeredFixesOf(analysis)): CheckedFile[] {
+  return analysis.files
     .filter((file) => !file.rendering && (!file.companion || analysis.byFile.get(file.path)?.length))
     .map((file) => ({
       path: file.path,
@@ -57,6 +57,11 @@ export function toCheckResult(analysis: Analysis, offered = offeredFixesOf(analy
       ),
       ms: Math.round((analysis.ms.get(file.path) ?? 0) * 1000) / 1000,
     }));
+}
+
+/** Returns the files of `checkedFilesOf`, with the notes and counts of the whole run. */
+export function toCheckResult(analysis: Analysis, offered = offeredFixesOf(analysis)): CheckResult {
+  const files = checkedFilesOf(analysis, offered);
   // A patch that an overlay applies has been checked in its cluster.
   const isApplied = (path: string) =>
     analysis.layering?.parts.has(path) &&

@@ -8,7 +8,7 @@ import { rendered } from '../base/messages/rendered';
 import { mapProgress, type OnStep, type Steps, toEnd } from '../base/steps';
 import { writtenPath } from '../base/text/rendered-path';
 import { type Analysis, withFindingsOf } from '../check/analyse';
-import { toCheckResult } from '../check/check';
+import { checkedFilesOf } from '../check/check';
 import { withErrors } from '../check/errors-first';
 import { findingOutageMistake } from '../check/outage-mistake';
 import { runnableScenario } from '../check/scenarios';
@@ -45,8 +45,6 @@ export interface ReportOptions {
    * topology to which a scenario changes it.
    */
   readonly about?: string;
-  /** An overview that has been worked out. The report then has exactly its clusters. */
-  readonly overview?: OverviewResult;
   /** An overview that has been worked out, for the first page of a report that chooses its clusters itself. */
   readonly firstPage?: OverviewResult | undefined;
 }
@@ -63,20 +61,22 @@ export function report(
     firstPage && sections.clusters.length > 1
       ? { ...sections, overview: firstPage }
       : toEnd(addingOverview(sections, analysis));
+  return { ...data, clusters: data.clusters.map((section) => withPurchasePlan(section, analysis)) };
+}
+
+/** Gives a section the plan of its purchases, because a saved page cannot ask for it later. */
+export function withPurchasePlan(section: ClusterReport, analysis: Analysis): ClusterReport {
   const { language, today } = analysis;
-  const clusters = data.clusters.map((section) => {
-    const cluster = analysis.clusters.find(
-      (one) => clusterId(one) === section.id && filesOf(one).includes(section.path),
-    );
-    const purchasePlan =
-      cluster && section.size && savedPlanOf(proposalOf(analysis, cluster), { language, today });
-    if (!purchasePlan) return section;
-    const size = withFields(withErrors(purchasePlan.size, cluster, analysis, language), {
-      saving: section.size?.saving ?? null,
-    });
-    return { ...section, size, purchasePlan: withFields(purchasePlan, { size, deployed: size }) };
+  const cluster = analysis.clusters.find(
+    (one) => clusterId(one) === section.id && filesOf(one).includes(section.path),
+  );
+  const purchasePlan =
+    cluster && section.size && savedPlanOf(proposalOf(analysis, cluster), { language, today });
+  if (!purchasePlan) return section;
+  const size = withFields(withErrors(purchasePlan.size, cluster, analysis, language), {
+    saving: section.size?.saving ?? null,
   });
-  return { ...data, clusters };
+  return { ...section, size, purchasePlan: withFields(purchasePlan, { size, deployed: size }) };
 }
 
 /** Gives a report of several clusters its first page, unless it has one. The plans must have been aged to today. */
@@ -93,7 +93,7 @@ export function* addingOverview(data: ReportData, analysis: Analysis): Steps<Rep
 /** Runs `report` as a generator that yields every few milliseconds. An editor asks for the slow remedies later. */
 export function* reporting(
   checked: Analysis,
-  { about, overview, ...options }: Omit<ReportOptions, 'firstPage'>,
+  { about, ...options }: Omit<ReportOptions, 'firstPage'>,
 ): Generator<unknown, ReportData> {
   // The findings stay those of the figures, while the answers use the amounts that are expected today.
   const analysis = agedTo(checked, checked.today);
@@ -102,17 +102,9 @@ export function* reporting(
   const requestedFiles = analysis.files.filter(({ companion }) => !companion);
   const judged = analysis.clusters.filter(({ path }) => !analysis.layering?.parts.has(path));
   const requestedClusters = judged.filter(({ path }) => requestedFiles.some((file) => file.path === path));
-  // The clusters to report, each with the requested file under which it is shown (`path`) and all files about it
-  // (`paths`). A later state of another cluster is left out, unless `about` names it.
+  // A later state of another cluster is left out, unless `about` names it.
   const initialStates = new Set(withoutLaterStates(withoutBases(requestedClusters), analysis));
-  const reportedClusters = judged.flatMap((cluster) => {
-    if (overview !== undefined) {
-      const { path } = cluster;
-      const hasRow = overview.clusters.some((row) =>
-        isReportOf(row, { id: clusterId(cluster), input: [writtenPath(path)] }),
-      );
-      return hasRow ? [{ cluster, path, paths: filesAbout(cluster, analysis) }] : [];
-    }
+  const reportedClusters = judged.flatMap((cluster): ReportedCluster[] => {
     if (requestedClusters.includes(cluster) && !initialStates.has(cluster) && cluster.path !== about)
       return [];
     const requestedPath = filesOf(cluster).find((path) => requestedFiles.some((file) => file.path === path));
@@ -122,49 +114,54 @@ export function* reporting(
     return path === undefined ? [] : [{ cluster, path, paths: filesAbout(cluster, analysis) }];
   });
   const shownPaths = reportedClusters.flatMap(({ path, paths }) => [writtenPath(path), ...paths]);
-  const { files } = toCheckResult(withFindingsOf(new Set(shownPaths), analysis));
+  const files = checkedFilesOf(withFindingsOf(new Set(shownPaths), analysis));
   const clusters: ClusterReport[] = [];
-  const scenarios = requestedFiles.flatMap(({ read }) => read.scenario ?? []);
-  for (const { cluster, path, paths } of reportedClusters) {
-    const file = files.find((checked) => checked.path === writtenPath(path));
-    if (file === undefined) continue;
-    // For each scenario that adds nodes, the picture that includes these nodes.
-    const scaledOutPictures = scenarios.flatMap((scenario) => {
-      const scaledOutCluster = withScenarioInstances(cluster, scenario, analysis);
-      if (scaledOutCluster.instances.length <= cluster.instances.length) return [];
-      const described = describeCluster(scaledOutCluster, analysis.plans.get(cluster));
-      return [
-        [
-          scenario.path,
-          pictureOf(topologyOf(scaledOutCluster, analysis.lines, described), described, language),
-        ] as const,
-      ];
-    });
-    const ownPaths = [...paths, ...overlaySources(cluster, analysis)];
-    const otherFiles = files.filter(
-      (other) => other !== file && ownPaths.includes(other.path) && other.findings.length > 0,
-    );
+  for (const reported of reportedClusters) {
     const count = reportedClusters.length;
-    const steps = clusterReport(cluster, file, analysis);
-    const section = {
-      ...(yield* count > 1 ? mapProgress(steps, () => clusters.length / count) : steps),
-      otherFiles,
-    };
-    clusters.push(
-      scaledOutPictures.length === 0
-        ? section
-        : { ...section, scaledOut: Object.fromEntries(scaledOutPictures) },
-    );
+    const steps = reportingCluster(reported, files, analysis);
+    const section = yield* count > 1 ? mapProgress(steps, () => clusters.length / count) : steps;
+    if (section !== undefined) clusters.push(section);
   }
   const coveredPaths = new Set(
     clusters.flatMap(({ file, otherFiles }) => [file, ...otherFiles].map(({ path }) => path)),
   );
   const otherFiles = files.filter(({ path, findings }) => !coveredPaths.has(path) && findings.length > 0);
-  if (overview === undefined) return { language, ...options, clusters, otherFiles };
-  // A file that is too damaged to give a cluster has a row, and only its findings.
-  const damagedFiles = otherFiles.filter(({ path }) => overview.clusters.some((row) => row.path === path));
-  const isOneReport = overview.clusters.length === 1 && clusters.length === 1;
-  return { language, ...options, clusters, otherFiles: damagedFiles, ...(!isOneReport && { overview }) };
+  return { language, ...options, clusters, otherFiles };
+}
+
+/** A cluster of a report, with the requested file under which it is shown (`path`) and all files about it (`paths`). */
+export interface ReportedCluster {
+  readonly cluster: Cluster;
+  readonly path: string;
+  readonly paths: readonly string[];
+}
+
+/** Returns the section on a cluster, if its file is among `files`. The plans must have been aged to today. */
+export function* reportingCluster(
+  { cluster, path, paths }: ReportedCluster,
+  files: readonly CheckedFile[],
+  analysis: Analysis,
+): Steps<ClusterReport | undefined> {
+  const file = files.find((checked) => checked.path === writtenPath(path));
+  if (file === undefined) return undefined;
+  const scenarios = analysis.files.flatMap(({ read, companion }) => (companion ? [] : (read.scenario ?? [])));
+  // For each scenario that adds nodes, the picture that includes these nodes.
+  const scaledOutPictures = scenarios.flatMap((scenario) => {
+    const scaledOutCluster = withScenarioInstances(cluster, scenario, analysis);
+    if (scaledOutCluster.instances.length <= cluster.instances.length) return [];
+    const described = describeCluster(scaledOutCluster, analysis.plans.get(cluster));
+    const topology = topologyOf(scaledOutCluster, analysis.lines, described);
+    return [[scenario.path, pictureOf(topology, described, analysis.language)] as const];
+  });
+  const ownPaths = [...paths, ...overlaySources(cluster, analysis)];
+  const otherFiles = files.filter(
+    (other) => other !== file && ownPaths.includes(other.path) && other.findings.length > 0,
+  );
+  return {
+    ...(yield* clusterReport(cluster, file, analysis)),
+    otherFiles,
+    ...(scaledOutPictures.length > 0 && { scaledOut: Object.fromEntries(scaledOutPictures) }),
+  };
 }
 
 function isTargetOfScenario(cluster: Cluster, scenarioPath: string, analysis: Analysis): boolean {

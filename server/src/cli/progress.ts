@@ -17,6 +17,12 @@ export class ProgressLine {
     this.startMs = terminal.nowMs();
   }
 
+  /** Works like `report`. A terminal shows both numbers instead of their ratio, unless there is only one item. */
+  count(done: number, total: number): void {
+    if (total > 1) this.terminal.ticker?.count(done, total);
+    this.report(done / total);
+  }
+
   /**
    * Records the completed fraction, from 0 to 1, and prints it if a line is due. The fraction never decreases, and
    * stays the same without `newFraction`. If no fraction is known, the elapsed time is printed.

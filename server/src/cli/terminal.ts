@@ -1,4 +1,5 @@
 import { fstatSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { errorCodeOrMessage } from '../files/read-text';
 import { today } from '../today';
 import { Meanwhile } from './meanwhile';
@@ -20,7 +21,9 @@ export interface Terminal {
   /** Shows lines until the next output replaces them. Absent if the terminal cannot erase a line. */
   readonly showMeanwhile?: ((...lines: string[]) => void) | undefined;
   /** Shows the progress in place. Absent unless standard error is a terminal that can erase it. */
-  readonly ticker?: Pick<Ticker, 'start' | 'report' | 'setPaused'> | undefined;
+  readonly ticker?: Pick<Ticker, 'start' | 'report' | 'count' | 'setPaused'> | undefined;
+  /** The number of usable cores, and the script that starts this program. Absent if the command must not share its work. */
+  readonly threads?: { readonly cores: () => number; readonly script: string } | undefined;
   /** Receives the result from which an answer is printed, so that a test can check both without a second run. */
   readonly onResult?: ((result: object) => void) | undefined;
   /** Prints the text of a file. The text is unchanged unless standard output is a terminal. */
@@ -43,6 +46,7 @@ export function processTerminal(onWriteError: (error: unknown) => void): Termina
   const writeStdout = besideTicker(createWriter(process.stdout, onWriteError));
   const writeStderr = besideTicker(stderr);
   const interactive = process.stdout.isTTY === true;
+  const [, script] = process.argv;
   const meanwhile = new Meanwhile(writeStdout, () => process.stdout.rows);
   const printTo = (write: (text: string) => void) => (text: string) => {
     meanwhile.erase();
@@ -59,6 +63,7 @@ export function processTerminal(onWriteError: (error: unknown) => void): Termina
       interactive && process.env.TERM !== 'dumb' ? (...lines) => meanwhile.show(lines) : undefined,
     printFileText: (text) => writeStdout(interactive ? printable(text.replaceAll('\r\n', '\n')) : text),
     ticker,
+    threads: script === undefined ? undefined : { cores: () => availableParallelism(), script },
     async *stdin() {
       // Waiting for input is no work.
       ticker?.setPaused(true);

@@ -1,7 +1,7 @@
 import { Worker } from 'node:worker_threads';
 
 /** The indexes of the numbers that both threads share. */
-const slots = { lock: 0, isShown: 1, isPaused: 2, percent: 3 };
+const slots = { lock: 0, isShown: 1, isPaused: 2, percent: 3, done: 4, total: 5 };
 
 const firstTickSeconds = 2;
 const eraseAfterCursor = '\u001b[K';
@@ -21,7 +21,9 @@ setInterval(() => {
     const seconds = Math.floor(++quarters / 4);
     if (seconds < ${firstTickSeconds}) return;
     const percent = shared[${slots.percent}];
-    const text = '  ' + label + ': ' + (percent > 0 ? percent + ' %, ' : '') + seconds + ' s';
+    const total = shared[${slots.total}];
+    const part = total > 0 ? shared[${slots.done}] + '/' + total + ', ' : percent > 0 ? percent + ' %, ' : '';
+    const text = '  ' + label + ': ' + part + seconds + ' s';
     writeSync(2, '\\x1b7\\x1b[?7l' + text + '\\x1b[K\\x1b[?7h\\x1b8');
     shared[${slots.isShown}] = 1;
   } finally {
@@ -50,6 +52,12 @@ export class Ticker {
   /** Sets the completed fraction, from 0 to 1. */
   report(fraction: number): void {
     this.shared[slots.percent] = Math.floor(fraction * 100);
+  }
+
+  /** Sets how many items are done, which is then shown instead of the fraction. */
+  count(done: number, total: number): void {
+    this.shared[slots.done] = done;
+    this.shared[slots.total] = total;
   }
 
   setPaused(isPaused: boolean): void {

@@ -52,19 +52,18 @@ export function reportPage(
   { tab, proposed, maintenance, subject, ...links }: PageOptions = {},
   shownRuns?: ShownSimulations,
 ): string {
-  const { language, clusters, otherFiles, madeBy } = data;
-  const hasOneCluster = clusters.length === 1 && data.overview === undefined;
+  const { language, clusters, otherFiles } = data;
+  const hasOneCluster = isOneReport(data);
   const simulatedIndex = clusters.findIndex((one) => one.simulations?.length || one === maintenance?.report);
   // The index of the cluster that the page opens with, or -1 for the list of clusters.
   const openIndex = simulatedIndex < 0 && (hasOneCluster || tab !== undefined) ? 0 : simulatedIndex;
-  const viewOf = (id: string): View => ({ ...links, language, id });
   const withOtherFiles = (cluster: ClusterReport) =>
     hasOneCluster ? { ...cluster, otherFiles: [...cluster.otherFiles, ...otherFiles] } : cluster;
   const proposal = proposed?.cluster ? { ...proposed, cluster: withOtherFiles(proposed.cluster) } : proposed;
   const sections = clusters.map((cluster, index) =>
     clusterSection(
       withOtherFiles(cluster),
-      { ...viewOf(`cluster-${index + 1}`), cluster: cluster.id },
+      { ...links, language, id: sectionId(index), cluster: cluster.id },
       {
         tab: tab ?? (index === simulatedIndex ? 'failures' : 'overview'),
         isOpen: index === openIndex,
@@ -74,6 +73,56 @@ export function reportPage(
       },
     ),
   );
+  return framed(data, sections, { subject, links, isListOpen: openIndex < 0, shownRuns });
+}
+
+/** What a page needs to know if its sections are drawn already. */
+export interface PageFrame extends Omit<ReportData, 'clusters'> {
+  readonly clusters: readonly Pick<ClusterReport, 'id' | 'input' | 'name' | 'path'>[];
+}
+
+/** Returns one section of a saved page. `index` is its place among all. */
+export function savedSection(
+  cluster: ClusterReport,
+  index: number,
+  { isAlone, ...view }: PageLinks & { readonly language: Language; readonly isAlone: boolean },
+): string {
+  const state = { tab: 'overview', isOpen: isAlone, isAlone } as const;
+  return clusterSection(cluster, { ...view, id: sectionId(index), cluster: cluster.id }, state).text;
+}
+
+/** Returns the text of a saved page before and after the results of `savedSection`. */
+export function aroundSections(
+  frame: PageFrame,
+  subject: string,
+  links: PageLinks,
+): readonly [string, string] {
+  // No text of a user can contain this, because `{{` is escaped.
+  const placeholder = '{{sections}}';
+  const page = framed(frame, [trusted(placeholder)], { subject, links, isListOpen: true });
+  const [before = '', after = ''] = page.split(placeholder);
+  return [before, after];
+}
+
+const sectionId = (index: number) => `cluster-${index + 1}`;
+
+const isOneReport = ({ clusters, overview }: PageFrame) => clusters.length === 1 && overview === undefined;
+
+interface Framing {
+  readonly subject: string | undefined;
+  readonly links: PageLinks & Pick<View, 'down' | 'folds'>;
+  readonly isListOpen: boolean;
+  readonly shownRuns?: ShownSimulations | undefined;
+}
+
+/** Returns the page with these sections. Several sections come after the list of all clusters. */
+function framed(
+  data: PageFrame,
+  sections: readonly Markup[],
+  { subject, links, isListOpen, shownRuns }: Framing,
+): string {
+  const { language, otherFiles, madeBy } = data;
+  const viewOf = (id: string): View => ({ ...links, language, id });
   const otherFilesMarkup =
     otherFiles.length === 0
       ? undefined
@@ -84,11 +133,11 @@ export function reportPage(
       html`${clusterList(data, listView)}${otherFilesMarkup}`,
       subject,
       listView,
-      openIndex < 0,
+      isListOpen,
     );
   const body = html`<main${shownRuns && html` data-shown="${JSON.stringify(shownRuns)}"`}>
 <h1 class="unseen">${data.title}</h1>
-${hasOneCluster ? sections : html`${listSection()}${sections}`}
+${isOneReport(data) ? sections : html`${listSection()}${sections}`}
 <p class="notice" role="status"></p>
 <footer>Regionwise ${madeBy.version}${madeBy.command && html` · <code>${madeBy.command}</code>`}</footer>
 </main>`;
@@ -122,8 +171,8 @@ export function withNonce(page: string, nonce: string): string {
 }
 
 /** Returns the overview, and links to the sections that have no row in it, such as that of a scale-out file. */
-function clusterList({ overview, clusters }: ReportData, view: View): Markup {
-  const viewAt = (index: number) => ({ ...view, id: `cluster-${index + 1}` });
+function clusterList({ overview, clusters }: PageFrame, view: View): Markup {
+  const viewAt = (index: number) => ({ ...view, id: sectionId(index) });
   const linkTo: ClusterLink = (row, tab, label, cssClass) => {
     const index = clusters.findIndex((cluster) => isReportOf(row, cluster));
     return index < 0 ? undefined : tabLink(tab, label, viewAt(index), cssClass);

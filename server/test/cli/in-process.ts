@@ -1,5 +1,6 @@
 import { Readable } from 'node:stream';
 import { run } from '#server/cli/run';
+import type { Terminal } from '#server/cli/terminal';
 import { printable } from '#server/cli/text/colour';
 import { testDay } from '../test-day';
 
@@ -14,6 +15,8 @@ export interface Invocation {
   readonly onOut?: (text: string) => void;
   /** Receives the result from which the answer is printed. */
   readonly onResult?: (result: object) => void;
+  /** Lets the command share its work among threads. */
+  readonly threads?: Terminal['threads'];
   /** Makes the terminal one that can show an early answer. */
   readonly showMeanwhile?: (...lines: string[]) => void;
 }
@@ -35,6 +38,7 @@ export async function runInProcess({
   onOut,
   onResult,
   showMeanwhile,
+  threads,
 }: Invocation): Promise<Outcome> {
   const out: string[] = [];
   const err: string[] = [];
@@ -44,6 +48,7 @@ export async function runInProcess({
     interactive: false,
     columns: 120,
     showMeanwhile,
+    threads,
     onResult,
     out: (text) => {
       out.push(printable(text));

@@ -9,7 +9,8 @@ const fewClusters = 30;
 /** The ordinary clusters, which are copied in turn: one that grows, two that are large enough, and two without a workload. */
 const samples = ['growing', 'three-zones', 'worked-example', 'six-stores-labelled', 'five-replicas'];
 
-const hook = `process.on('exit', () => console.error('usage', JSON.stringify(process.resourceUsage())));`;
+const hook = `if (require('node:worker_threads').isMainThread)
+  process.on('exit', () => console.error('usage', JSON.stringify(process.resourceUsage())));`;
 
 /** Measures `overview` against `size` and `survive` for each cluster, and for ten times as many clusters. */
 export function measureOverview(): Figure[] {
@@ -18,7 +19,7 @@ export function measureOverview(): Figure[] {
     writeFileSync(join(top, 'hook.cjs'), hook);
     const run = (command: string, folder: string) => {
       const from = performance.now();
-      const args = ['-r', join(top, 'hook.cjs'), 'dist/cli.cjs', command, folder];
+      const args = ['-r', join(top, 'hook.cjs'), 'server/bin/regionwise.mjs', command, folder];
       const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
       if (status !== 0 && status !== 1) throw new Error(`${command} gave no answer: ${stderr}`);
       const usage: NodeJS.ResourceUsage = JSON.parse(/^usage (.*)/m.exec(stderr)?.[1] ?? '{}');

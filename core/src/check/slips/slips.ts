@@ -30,29 +30,43 @@ const maxTriedLength = 1024 * 1024;
 /** A file with more symptoms repeats its mistake, and each trial would find all of them again. */
 const maxSymptoms = 100;
 
-const slipsByDay = remembered((_: Workspace) => new Map<string | undefined, readonly Finding[]>());
+const symptomsByPath = remembered(({ clusters, plans, files }: Workspace) => {
+  const found = [
+    ...files.flatMap(({ read }) => read.findings),
+    ...clusters.flatMap((cluster) =>
+      runRulesOn(cluster, { clusters, plan: plans.get(cluster) }, symptomRules),
+    ),
+  ];
+  return groupBy(found.filter(isSymptom), ({ at }) => at.block.path);
+});
 
-/** Returns a finding for each slip that explains some symptoms. Its field `replaces` names all that it explains. */
-export function slipFindings(workspace: Workspace, today: string | undefined): readonly Finding[] {
-  return cached(slipsByDay(workspace), today, () => {
-    const { clusters, plans, files } = workspace;
-    const found = [
-      ...files.flatMap(({ read }) => read.findings),
-      ...clusters.flatMap((cluster) =>
-        runRulesOn(cluster, { clusters, plan: plans.get(cluster) }, symptomRules),
-      ),
-    ];
-    const symptoms = groupBy(found.filter(isSymptom), ({ at }) => at.block.path);
-    const mayHaveSlip = ({ path, parsed: { problems, text }, read, rendering }: AnalysedFile) =>
-      !rendering &&
-      /\.ya?ml$|^[^.]*$/i.test(path) &&
-      read.kind !== 'none' &&
-      problems.every(({ code }) => symptomCodes.has(code)) &&
-      (problems.length > 0 || symptoms.has(path)) &&
-      (symptoms.get(path)?.length ?? 0) <= maxSymptoms &&
-      text.length <= limits.repairedFileLength;
-    return files.filter(mayHaveSlip).flatMap((file) => slipsIn(file, workspace, today));
-  });
+const slipsByDayAndPath = remembered((_: Workspace) => new Map<string, readonly Finding[]>());
+
+/**
+ * Returns a finding for each slip that explains some symptoms. Its field `replaces` names all that it explains. Only the
+ * files with the paths of `searched` are searched.
+ */
+export function slipFindings(
+  workspace: Workspace,
+  today: string | undefined,
+  searched = workspace.files,
+): readonly Finding[] {
+  const symptoms = symptomsByPath(workspace);
+  const paths = new Set(searched.map(({ path }) => path));
+  const mayHaveSlip = ({ path, parsed: { problems, text }, read, rendering }: AnalysedFile) =>
+    paths.has(path) &&
+    !rendering &&
+    /\.ya?ml$|^[^.]*$/i.test(path) &&
+    read.kind !== 'none' &&
+    problems.every(({ code }) => symptomCodes.has(code)) &&
+    (problems.length > 0 || symptoms.has(path)) &&
+    (symptoms.get(path)?.length ?? 0) <= maxSymptoms &&
+    text.length <= limits.repairedFileLength;
+  return workspace.files
+    .filter(mayHaveSlip)
+    .flatMap((file) =>
+      cached(slipsByDayAndPath(workspace), `${today} ${file.path}`, () => slipsIn(file, workspace, today)),
+    );
 }
 
 /** A correction, or the first fix of the finding `own`. */

@@ -4,7 +4,6 @@ import { groupBy } from '../../base/collections/maps';
 import { compareTexts } from '../../base/collections/natural';
 import { sum } from '../../base/collections/sum';
 import type { Language } from '../../base/messages/message';
-import type { Result } from '../../base/result';
 import { mapProgress, type Steps } from '../../base/steps';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import type {
@@ -12,11 +11,9 @@ import type {
   ClusterRow,
   OverviewResult,
 } from '../../model/results/overview/overview-result';
-import type { ClusterAnswers } from '../../model/results/report';
 import { allClustersOutcome } from '../../present/summaries/overview/headline';
-import type { InputFile } from '../../workspace/files';
-import { type ListedCluster, type ListOptions, listClusters } from './list';
-import { workingOut, workingOutRow } from './row';
+import type { ListedCluster } from './list';
+import { workingOutRow } from './row';
 
 /** Sorts and sums the rows that are ready. It is cheap, so it can run again after each row. */
 export function overviewOf(
@@ -53,27 +50,6 @@ function worstFirst(a: ClusterRow, b: ClusterRow): number {
     compareTexts(a.enoughUntil ?? 'z', b.enoughUntil ?? 'z') ||
     compareTexts(a.label, b.label)
   );
-}
-
-/** An overview. `only` has the answers that the screen of a single cluster shows. */
-export interface Overview {
-  readonly result: OverviewResult;
-  readonly only?: ClusterAnswers;
-}
-
-/** Works out the overview of some files. With `showsOnly`, a single cluster gets all that its screen needs. */
-export function* overviewing(
-  files: readonly InputFile[],
-  { showsOnly, ...options }: ListOptions & { readonly showsOnly?: boolean },
-): Steps<Result<Overview>> {
-  const listed = listClusters(files, options);
-  if (!listed.ok) return listed;
-  const [first, second] = listed.result;
-  if (showsOnly && first && !second) {
-    const { answers, ...one } = yield* workingOut(first, 'screen');
-    return { ok: true, result: { result: overviewOf([one], options), only: answers } };
-  }
-  return { ok: true, result: { result: overviewOf(yield* workingOutRows(listed.result), options) } };
 }
 
 /** Works out the rows one after the other, and yields the fraction that is done. */

@@ -25,7 +25,7 @@ import { overlayNotes } from '../../workspace/kustomize/doubts';
 import { proposalOf, withCluster } from '../../workspace/proposal/proposal';
 import { agedTo } from '../../workspace/workspace';
 import { brokenRelatedFile, unusableVerdict } from '../overall';
-import { findingRemedies } from '../size';
+import { recommending } from '../size';
 import { answering } from './answers';
 import type { ListedCluster } from './list';
 
@@ -51,11 +51,11 @@ export function* workingOutRow(listed: ListedCluster): Steps<ClusterOverview> {
   return { row, orders };
 }
 
-/** Works like `workingOutRow`, and also returns the answers behind the row. */
+/** Works like `workingOutRow`, and also returns the answers behind the row, and the copy that they are about. */
 export function* workingOut(
   listed: ListedCluster,
   shown: 'row' | 'screen',
-): Steps<ClusterOverview & { readonly answers: ClusterAnswers }> {
+): Steps<ClusterOverview & { readonly answers: ClusterAnswers; readonly copy: OwnCopy }> {
   const { name, label, id, path, input } = listed;
   const names: ClusterNames = { name, label, id, path, input };
   const written = withOwnCopy(listed.cluster, listed.analysis);
@@ -104,11 +104,14 @@ export function* workingOut(
     what,
     costPerMonth,
   }));
-  return { row, orders, answers };
+  return { row, orders, answers, copy: { cluster, analysis } };
 }
 
+/** A copy of a cluster, and an analysis that has it in the place of the original. */
+export type OwnCopy = Pick<ListedCluster, 'cluster' | 'analysis'>;
+
 /** The models of a cluster are cached for as long as its object lives, so a row works on a copy. */
-function withOwnCopy(cluster: Cluster | undefined, analysis: Analysis) {
+export function withOwnCopy(cluster: Cluster | undefined, analysis: Analysis): OwnCopy {
   if (cluster === undefined) return { cluster, analysis };
   const plan = analysis.plans.get(cluster);
   const copy = { cluster: { ...cluster }, plan: plan && { ...plan } };
@@ -125,7 +128,7 @@ function* findingPurchases(
 ): Steps<readonly Purchase[]> {
   if (size.unread) return [];
   const { language, today } = analysis;
-  const options = yield* findingRemedies(proposalOf(analysis, cluster), { language, today });
+  const options = yield* recommending(proposalOf(analysis, cluster), { language, today });
   // Today's bill has the nodes on order already, so they add no cost.
   const onOrder = (size.onOrder?.dueFirst ?? []).map((nodes) => ({ ...nodes, costPerMonth: null }));
   return [...onOrder, ...(chosenRemedy(options)?.purchases ?? [])];

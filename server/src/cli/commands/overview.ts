@@ -1,6 +1,4 @@
-import { setFlagsFromString } from 'node:v8';
 import { type Message, render, tr } from '#core/base';
-import { overviewFor } from '#core/commands';
 import { toJson } from '#core/model';
 import { allClustersSummary, oneClusterSummary, summaryMarkdown } from '#core/present';
 import { withSlashes } from '#core/workspace';
@@ -15,14 +13,13 @@ import {
 import { allFlag, clusterFlag, formatFlag, htmlFlag } from '../flags';
 import { worstMark } from '../gate';
 import { overridingFlags, readInput } from '../input';
-import { writeOverviewPage } from '../output/overview-page';
 import { inputFlagsOf } from '../output/print-answer';
 import { summaryText } from '../output/summary-text';
 import { printWarnings } from '../output/warnings';
+import { type OverviewJob, openJob } from '../overview/job';
+import { writeOverviewPage } from '../overview/page';
+import { finishClusters } from '../overview/threads';
 import { ProgressLine } from '../progress';
-
-/** With more files than this, memory matters more than the time for collecting garbage. */
-const manyFiles = 100;
 
 /** `regionwise overview` shows how one cluster stands, or one row for each cluster of a folder. */
 export const overview: CliCommand = {
@@ -57,18 +54,17 @@ async function run(call: Call): Promise<CommandEnd | UsageRefusal> {
   });
   if (isRefusal(input)) return input;
   const format = flags.text('format') ?? 'text';
-  // A row leaves only garbage behind, but V8 would let the heap grow fourfold before it collects that.
-  if (input.files.length > manyFiles) setFlagsFromString('--heap-growing-percent=50');
+  const job: OverviewJob = {
+    files: [...input.files, ...input.unopened],
+    options: { ...input.options, keepsFigures: !flags.has('today') },
+    extras: { showsOnly: format !== 'json', workingFolder: withSlashes(terminal.cwd) },
+    cwd: terminal.cwd,
+    pagePath: flags.text('html'),
+  };
   const progress = new ProgressLine('overview', terminal);
-  const answer = overviewFor(
-    [...input.files, ...input.unopened],
-    {
-      ...input.options,
-      keepsFigures: !flags.has('today'),
-      onStep: (done) => progress.report(done),
-    },
-    { showsOnly: format !== 'json', workingFolder: withSlashes(terminal.cwd) },
-  );
+  const opened = openJob(job);
+  const finished = opened.ok ? await finishClusters(opened.result, job, terminal, progress) : [];
+  const answer = opened.ok ? opened.result.join(finished) : opened;
   // A file whose cluster has a row with that cause is not skipped.
   const causes = answer.ok ? answer.result.result.clusters.flatMap(({ problem }) => problem ?? []) : [];
   for (const error of skipped)
@@ -87,7 +83,7 @@ async function run(call: Call): Promise<CommandEnd | UsageRefusal> {
         : summaryText(summary, { ...call, all: flags.has('all') }),
     );
   }
-  const problem = await writeOverviewPage(result, input, call);
+  const problem = opened.ok ? await writeOverviewPage(result, opened.result, finished, call) : undefined;
   if (problem !== undefined) return refuse(problem);
   // The headline puts a known problem before an open question, but a gate must see both.
   return { mark: worstMark([result, ...result.clusters].map(({ outcome }) => outcome.status)) };

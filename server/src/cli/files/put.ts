@@ -18,6 +18,12 @@ import type { Terminal } from '../terminal';
 import { absolutePath, realPath } from './location';
 import { withDeferredSignals } from './signals';
 
+/** The content of a file. A function returns the chunks of a text that is too long to keep in memory. */
+type FileContent = string | Uint8Array | (() => Iterable<string>);
+
+const chunksOf = (content: FileContent): Iterable<string | Uint8Array> =>
+  typeof content === 'function' ? content() : [content];
+
 /**
  * Replaces the content of a file atomically, by writing a temporary file and renaming it. Keeps the mode and the
  * owner, follows symbolic links, and creates missing folders. A pipe or a device is written directly, and a file with
@@ -26,13 +32,16 @@ import { withDeferredSignals } from './signals';
  * The package `write-file-atomic` splits hard links, fails in a read-only folder, and puts a cut file in place if the
  * disk takes only a part of it.
  */
-export async function writeFileAtomically(path: string, content: string | Uint8Array): Promise<void> {
+export async function writeFileAtomically(path: string, content: FileContent): Promise<void> {
   const oldStats = await stat(path).catch(() => undefined);
-  if (oldStats !== undefined && !oldStats.isFile()) return writeFile(path, content);
+  if (oldStats !== undefined && !oldStats.isFile()) return writeFile(path, chunksOf(content));
   const descriptor = oldStats === undefined ? undefined : openDescriptorOf(path);
   // If the shell redirects with `> FILE`, then `/dev/stdout` is that file. Replacing it would lose everything that is
   // printed later, so write to the open descriptor.
-  if (descriptor !== undefined) return writeFileSync(descriptor, content);
+  if (descriptor !== undefined) {
+    for (const chunk of chunksOf(content)) writeFileSync(descriptor, chunk);
+    return;
+  }
   const target = realPath(path);
   // After a rename, the file's other names would keep the old content.
   if (oldStats !== undefined && oldStats.nlink > 1)
@@ -101,12 +110,8 @@ export async function makeFolder(folder: string, createdFolders: string[] = []):
 }
 
 /** Writes a new file and flushes it to the disk. Copies the owner and the mode from `oldStats`, if given. */
-async function writeNew(
-  path: string,
-  content: string | Uint8Array,
-  oldStats: Stats | undefined,
-): Promise<void> {
-  await writeFile(path, content, { flag: 'wx', flush: true });
+async function writeNew(path: string, content: FileContent, oldStats: Stats | undefined): Promise<void> {
+  await writeFile(path, chunksOf(content), { flag: 'wx', flush: true });
   if (oldStats === undefined) return;
   const { uid, gid, mode } = oldStats;
   // Set the mode last, because `chown` clears some mode bits.
@@ -115,11 +120,12 @@ async function writeNew(
 }
 
 /** Overwrites a file in place. If the write fails, for example on a full disk, restores the old bytes. */
-async function overwrite(path: string, content: string | Uint8Array): Promise<void> {
+async function overwrite(path: string, content: FileContent): Promise<void> {
+  const bytes = Buffer.concat(Array.from(chunksOf(content), (chunk) => Buffer.from(chunk)));
   const oldBytes = await readFile(path);
   const file = await open(path, 'r+');
   try {
-    await writeAll(file, Buffer.from(content)).catch(async (error: unknown) => {
+    await writeAll(file, bytes).catch(async (error: unknown) => {
       await writeAll(file, oldBytes);
       throw error;
     });

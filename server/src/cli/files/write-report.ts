@@ -1,32 +1,28 @@
 import { createHash } from 'node:crypto';
 import { dirname, isAbsolute, relative } from 'node:path';
-import { type Message, message, render } from '#core/base';
+import { type Message, message, render, sanitize } from '#core/base';
 import type { ReportData } from '#core/model';
+import type { PageLinks } from '../../report/links';
 import { reportPage, withNonce } from '../../report/page';
 import type { Call } from '../command';
 import { cliMessages } from '../messages';
 import type { OutputFile } from './drafts';
 import { absolutePath } from './location';
 import { harmOfOutput } from './protected';
+import { writeFileAtomically } from './put';
 import { writeNewFiles } from './write-new';
-import { writeText } from './write-text';
+import { writeOutput } from './write-text';
 
-/**
- * Writes the HTML report to `file`, and creates missing folders. `subject` says where its clusters were found.
- * Returns an error message on failure.
- */
-export async function writeReport(
-  data: ReportData,
-  file: string,
-  cwd: string,
-  subject?: string,
-): Promise<Message | undefined> {
-  const target = absolutePath(cwd, file);
-  const page = reportPage(data, {
-    subject,
-    hrefOf: (path) => hrefOf(absolutePath(cwd, path), dirname(target)),
-  });
-  return writePage(page, file, cwd);
+/** Writes the HTML report to `file`, and creates missing folders. Returns an error message on failure. */
+export function writeReport(data: ReportData, file: string, cwd: string): Promise<Message | undefined> {
+  const page = reportPage(data, linksFrom(file, cwd));
+  return writePage(() => [page], file, cwd);
+}
+
+/** Returns the links from the page at `file` to the source files. */
+export function linksFrom(file: string, cwd: string): PageLinks {
+  const folder = dirname(absolutePath(cwd, file));
+  return { hrefOf: (path) => hrefOf(absolutePath(cwd, path), folder) };
 }
 
 /**
@@ -43,7 +39,8 @@ export async function writeFilesAndPage(
   const page = path === undefined ? undefined : { path, text: makePage() };
   // The page is checked again, because its path may be that of a file that has just been created.
   const finish = async () =>
-    page && ((await harmOfOutput('html', page.path, terminal)) ?? writePage(page.text, page.path, cwd));
+    page &&
+    ((await harmOfOutput('html', page.path, terminal)) ?? writePage(() => [page.text], page.path, cwd));
   const problem = await (files.length > 0 ? writeNewFiles(files, cwd, finish) : finish());
   if (problem !== undefined) return problem;
   for (const file of page ? [...files, page] : files)
@@ -55,10 +52,19 @@ export async function writeFilesAndPage(
  * Fills in the nonce of a page's Content Security Policy, and writes the page to `file`. Returns an error message on
  * failure.
  */
-async function writePage(page: string, file: string, cwd: string): Promise<Message | undefined> {
+export function writePage(
+  chunks: () => Iterable<string>,
+  file: string,
+  cwd: string,
+): Promise<Message | undefined> {
   // Derive the nonce from the content, so that the output is reproducible. A static page needs no secret nonce.
-  const nonce = createHash('sha256').update(page).digest('base64url').slice(0, 22);
-  return writeText(withNonce(page, nonce), file, cwd);
+  const hash = createHash('sha256');
+  for (const chunk of chunks()) hash.update(chunk);
+  const nonce = hash.digest('base64url').slice(0, 22);
+  function* filled() {
+    for (const chunk of chunks()) yield sanitize(withNonce(chunk, nonce));
+  }
+  return writeOutput(file, cwd, (path) => writeFileAtomically(path, filled));
 }
 
 /** Returns the relative link from the report to a source file, or undefined for standard input or another drive. */
