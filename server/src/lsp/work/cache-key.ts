@@ -178,7 +178,7 @@ function contentOf(value: unknown): unknown {
 
 /** Returns the keys and values of a map that an answer may read. `parent` is the map's own key. */
 function entriesOf(pairs: readonly Pair[], parent = ''): unknown[] {
-  return pairs.flatMap(({ key, value }) => {
+  return pairs.flatMap(({ key, value }): unknown[] => {
     const name = key.kind === 'scalar' ? key.text : '';
     const path = `${parent}.${name}`;
     if (settingsWithoutEffect.has(name) || settingsWithoutEffect.has(path)) return [];
