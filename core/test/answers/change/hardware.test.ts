@@ -17,7 +17,7 @@ const stopAndStart = (host: string, work: string) => [
   'evict_leaders all',
   ` -N ${host}:20160 --yes`,
   `# ${host}: ${work}`,
-  ` -N ${host}:20160 && until_caught_up`,
+  ` -N ${host}:20160 --wait-timeout 900 && until_caught_up`,
   'scheduler remove',
 ];
 const unlabelled = `pd_servers: [{ host: 10.0.0.1 }]

@@ -15,7 +15,7 @@ import { type HardwareChange, type HardwareResource, printAmount } from '../../.
 import { swappedLocalDisks } from '../../../model/difference/local-disks';
 import { replacedPods } from '../../../model/difference/pod-moves';
 import { machineOf } from '../../../model/sizing/components';
-import { namedInstance } from '../../actions/planned-stop/names';
+import { evictedStoresOf, namedInstance } from '../../actions/planned-stop/names';
 import { canAwaitSync, type PlannedStop } from '../../actions/planned-stop/stop';
 import { stopForWork } from '../../actions/processes';
 import { breachesOf } from '../../conditions/breaches';
@@ -249,7 +249,12 @@ function plannedStopOf(runbook: Runbook, stopped: readonly Instance[]) {
   const member = staying.find(({ id }) => id === commandTarget.pdAddress) ?? staying[0];
   return {
     stop,
-    access: { ...commandTarget, ...(member && { pdAddress: member.id }), down: down.map(namedInstance) },
+    access: {
+      ...commandTarget,
+      ...(member && { pdAddress: member.id }),
+      down: down.map(namedInstance),
+      evictedStores: evictedStoresOf(described).map(({ store }) => store.id),
+    },
   };
 }
 
