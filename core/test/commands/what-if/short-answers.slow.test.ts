@@ -29,7 +29,7 @@ const clusters = fc.record({
   isShared: fc.constantFrom(false, false, true),
   level: fc.constantFrom('zone', 'host'),
   /** The used part of the disks of the smallest zone. */
-  fill: fc.constantFrom(0.55, 0.3, 0.7, 0.85),
+  fill: fc.constantFrom<number>(0.55, 0.3, 0.7, 0.85),
   qps: fc.constantFrom(2000, 2000, 60_000),
   growth: fc.constantFrom('30 %', '0 %', '150 %'),
   prices: fc.constantFrom('', 'prices: { node: 1 USD/h }', 'prices: { list: aws }'),
