@@ -232,11 +232,13 @@ describe('the check that each Region keeps a majority', () => {
         status: { leader_count: 3, last_heartbeat_ts: `2026-03-01T${at}.123+08:00` },
       });
       const reply = JSON.stringify(
-        { stores: [store(1, 'Up', '09:00:00'), store(2, 'Offline', time)] },
+        // The same reply serves `scheduler show`.
+        { running: 'label-scheduler', stores: [store(1, 'Up', '09:00:00'), store(2, 'Offline', time)] },
         null,
         2,
       );
-      assert.deepEqual(run("store_rows ''", reply), [`0 other 2 ${state} 3 0`, `0 other 2 ${state} 3 0`]);
+      const row = `0 other 2 ${state} 3 0 0 2-0-10.0.0.2:20160`;
+      assert.deepEqual(run("store_rows ''", reply), [row, row]);
     });
 });
 

@@ -1,5 +1,5 @@
 /**
- * Stands in for a running cluster: one script of sh plays TiUP, pd-ctl, kubectl and curl. Its state is a set of files in
+ * Stands in for a running cluster: functions of sh play TiUP, pd-ctl, kubectl and curl. Their state is a set of files in
  * the current folder, and the file `log` records each change.
  *
  * `off-ID` is a stopped server, `lost-ID` one that does not start again, `evicted-N` an evicted store, and `paused` the
@@ -15,7 +15,7 @@ export interface MockServer {
   readonly address: string;
 }
 
-/** Returns the script, which acts as the program that it is named after. The stores are numbered from 1, and each list in `regions` has the stores of one Region. */
+/** Returns the functions. The stores are numbered from 1, and each list in `regions` has the stores of one Region. */
 export function mockCluster(servers: readonly MockServer[], regions: readonly (readonly number[])[]): string {
   const stores = servers.filter(({ role }) => role === 'tikv' || role === 'tiflash');
   const members = servers.filter(({ role }) => role === 'pd');
@@ -23,13 +23,15 @@ export function mockCluster(servers: readonly MockServer[], regions: readonly (r
     `for server in ${some.map(({ id, role, address }, at) => `'${id} ${role} ${address} ${at + 1}'`).join(' ')}; do
       set -- $server; ${body}
     done`;
-  return String.raw`#!/bin/sh
+  return String.raw`
 set -f
 is() { [ -e "$1" ]; }
 note() {
   if is fragile && ! grep -qxF "$*" log; then kill -KILL "$(cat pid)"; fi
   echo "$*" >>log
 }
+[ -e leader ] || echo '${members[0]?.id}' >leader
+[ -e down-time ] || echo 30m0s >down-time
 curl() { if is async; then echo '"state": "async"'; else echo '"state": "sync"'; fi; }
 mock_regions() {
   printf '{"count":${regions.length},"regions":['
@@ -88,6 +90,5 @@ kubectl() {
     delete*) shift 4; while [ "$1" = "${'$'}{1#--}" ]; do pods="$pods $1"; shift; done; note "restart$pods" ;;
   esac
 }
-"${'$'}{0##*/}" "$@"
 `;
 }

@@ -35,12 +35,12 @@ export class MockSite {
   /** One Region has a replica on every store. `state` has the mock's files at the start. */
   constructor(servers: readonly MockServer[], state: Readonly<Record<string, string>> = {}) {
     this.stores = servers.filter(({ role }) => role === 'tikv');
-    const script = mockCluster(servers, [this.stores.map((_, at) => at + 1)]);
+    // The mock runs in sh whatever the shell of the test, as the program that the script is named after.
+    const script = `#!/bin/sh${mockCluster(servers, [this.stores.map((_, at) => at + 1)])}"\${0##*/}" "$@"\n`;
     mkdirSync(join(this.folder, 'bin'));
     for (const name of ['tiup', 'kubectl', 'curl'])
       writeFileSync(join(this.folder, 'bin', name), script, { mode: 0o755 });
-    const leader = servers.find(({ role }) => role === 'pd')?.id ?? '';
-    for (const [name, text] of Object.entries({ leader, 'down-time': '30m0s', log: '', ...state }))
+    for (const [name, text] of Object.entries({ 'down-time': '30m0s', log: '', ...state }))
       writeFileSync(join(this.folder, name), `${text}\n`);
   }
 
