@@ -1,5 +1,5 @@
 import { fstatSync, writeFileSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
+import { availableParallelism, totalmem } from 'node:os';
 import { errorCodeOrMessage } from '../files/read-text';
 import { today } from '../today';
 import { Meanwhile } from './meanwhile';
@@ -63,7 +63,7 @@ export function processTerminal(onWriteError: (error: unknown) => void): Termina
       interactive && process.env.TERM !== 'dumb' ? (...lines) => meanwhile.show(lines) : undefined,
     printFileText: (text) => writeStdout(interactive ? printable(text.replaceAll('\r\n', '\n')) : text),
     ticker,
-    threads: script === undefined ? undefined : { cores: () => availableParallelism(), script },
+    threads: script === undefined ? undefined : { cores: usableCores, script },
     async *stdin() {
       // Waiting for input is no work.
       ticker?.setPaused(true);
@@ -73,6 +73,15 @@ export function processTerminal(onWriteError: (error: unknown) => void): Termina
     today,
     nowMs: () => performance.now(),
   };
+}
+
+/** The memory that a thread needs, with a reserve. */
+const bytesPerThread = 512 * 1024 ** 2;
+
+/** Counts only the cores for whose threads there is memory, because a container may have many cores and little memory. */
+function usableCores(): number {
+  const bytes = Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
+  return Math.min(availableParallelism(), Math.floor(bytes / bytesPerThread));
 }
 
 /** Returns whether a descriptor leads to a plain file. On Windows, `fstat` fails for some pipes and devices. */

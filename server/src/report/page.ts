@@ -37,8 +37,6 @@ const messages = {
 export interface PageOptions extends PageLinks, Pick<View, 'down' | 'folds'> {
   /** The tab to open. The default is the simulation's tab, or else the overview or the cluster list. */
   readonly tab?: ReportTab | undefined;
-  /** Where the clusters were found, if there are several. */
-  readonly subject?: string | undefined;
   readonly proposed?: ProposedReport | undefined;
   readonly maintenance?: ShownMaintenance | undefined;
 }
@@ -49,7 +47,7 @@ export interface PageOptions extends PageLinks, Pick<View, 'down' | 'folds'> {
  */
 export function reportPage(
   data: ReportData,
-  { tab, proposed, maintenance, subject, ...links }: PageOptions = {},
+  { tab, proposed, maintenance, ...links }: PageOptions = {},
   shownRuns?: ShownSimulations,
 ): string {
   const { language, clusters, otherFiles } = data;
@@ -73,7 +71,7 @@ export function reportPage(
       },
     ),
   );
-  return framed(data, sections, { subject, links, isListOpen: openIndex < 0, shownRuns });
+  return framed(data, sections, { links, isListOpen: openIndex < 0, shownRuns });
 }
 
 /** What a page needs to know if its sections are drawn already. */
@@ -109,7 +107,8 @@ const sectionId = (index: number) => `cluster-${index + 1}`;
 const isOneReport = ({ clusters, overview }: PageFrame) => clusters.length === 1 && overview === undefined;
 
 interface Framing {
-  readonly subject: string | undefined;
+  /** Where the clusters were found, if there are several. */
+  readonly subject?: string;
   readonly links: PageLinks & Pick<View, 'down' | 'folds'>;
   readonly isListOpen: boolean;
   readonly shownRuns?: ShownSimulations | undefined;
