@@ -79,6 +79,8 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
         cardButton('5 replicas'),
         workbench.page.locator('.view-lines', { hasText: 'TidbCluster' }),
       );
+      // The report opens after the files. If it came after the next step had closed all tabs, it would cover that step's file.
+      await workbench.tab(/report · topology\.yaml/).waitFor();
       await workbench.screenshot('design-9-folder');
       assert.match(read('cluster/topology.yaml'), /max-replicas = 5/);
       assert.equal(read('topology.yaml'), before);
