@@ -3,14 +3,12 @@
 import { majority, spareMembers } from '../../base/facts/majority';
 import { type Role, roleName } from '../../base/facts/roles';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
-import { abbreviatedList } from '../../base/messages/name-lists';
 import { listOf, paragraph } from '../../base/messages/punctuation';
 import { printShare } from '../../base/units/print';
-import type { Node } from '../../model/description/nodes';
 import type { ConditionName } from '../../model/results/outcome';
 import { busyShare } from '../../model/results/overload';
 import { linkWords } from '../conditions/busy-link';
-import { storesOf } from './machines';
+import { nodeNames, storesOf } from './machines';
 import type { StopObstacle } from './obstacles/obstacle';
 import type { JudgedStop, StopJudge } from './stops';
 
@@ -66,11 +64,6 @@ const cures = {
   shorter: tr('Make the stop shorter, or grow the disks first.'),
 };
 
-const namesOf = (nodes: readonly Node[]) =>
-  abbreviatedList(
-    nodes.map(({ name }) => name),
-    3,
-  );
 const downIn = ({ down }: StopJudge, role: Role) => [...down].filter((node) => node.role === role);
 
 /** Returns what a breach would do, in whole sentences. */
@@ -115,8 +108,8 @@ function offlineSentence(judge: StopJudge, { machines, after }: JudgedStop): Mes
 
 function offlineCause(judge: StopJudge, { after }: JudgedStop): Message[] {
   const down = downIn(judge, 'tikv');
-  if (after.behind.length > 0) return [message(causes.behind, { stores: namesOf(after.behind) })];
-  if (down.length > 0) return [message(causes.down, { stores: namesOf(down) })];
+  if (after.behind.length > 0) return [message(causes.behind, { stores: nodeNames(after.behind) })];
+  if (down.length > 0) return [message(causes.down, { stores: nodeNames(down) })];
   const [{ ruleParts, byRole, placed }] = judge.models;
   const lacksLabels = ruleParts.every(
     ({ rule }) => rule.locationLabels.length + rule.labelConstraints.length === 0,
@@ -136,14 +129,14 @@ export function cureOf(
   if (what === 'links' && after.loss.link) return linkWords(after.loss.link).cure;
   if (what === 'pd' || what === 'tidb' || what === 'tiproxy') {
     const down = downIn(judge, what);
-    if (down.length > 0) return message(cures.bringBack, { names: namesOf(down) });
+    if (down.length > 0) return message(cures.bringBack, { names: nodeNames(down) });
     return what === 'pd' ? message(cures.pd) : message(cures.add, { role: roleName(what) });
   }
   if (what !== 'quorums')
     return message(after.loss.load.busy[0]?.resource === 'disk-space' ? cures.space : cures.load);
   const down = downIn(judge, 'tikv');
-  if (after.behind.length > 0) return message(cures.catchUp, { names: namesOf(after.behind) });
-  if (down.length > 0) return message(cures.bringBackStores, { names: namesOf(down) });
+  if (after.behind.length > 0) return message(cures.catchUp, { names: nodeNames(after.behind) });
+  if (down.length > 0) return message(cures.bringBackStores, { names: nodeNames(down) });
   const [{ byRole, placed }] = judge.models;
   const stores = storesOf(machines);
   const canSpread = placed > 2 && new Set(byRole.stores.map(({ machine }) => machine)).size > 2;

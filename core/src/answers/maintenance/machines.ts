@@ -2,6 +2,8 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { sortedNaturally } from '../../base/collections/natural';
+import type { Message } from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
 import type { Node } from '../../model/description/nodes';
 import type { MachineKind } from '../../model/results/maintenance-result';
 
@@ -52,4 +54,12 @@ export function storesOf(machines: readonly MaintainedMachine[]): Node[] {
 /** Returns true if the machine is a Kubernetes Node that the steps drain. */
 export function isDrained({ kind, isWhole }: MaintainedMachine): boolean {
   return kind === 'node' && isWhole;
+}
+
+/** Returns the names of at most three nodes, and counts the others. */
+export function nodeNames(nodes: readonly Node[]): Message {
+  return abbreviatedList(
+    nodes.map(({ name }) => name),
+    3,
+  );
 }

@@ -6,7 +6,6 @@
 import { remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
-import { abbreviatedList } from '../../../base/messages/name-lists';
 import { listOf, paragraph } from '../../../base/messages/punctuation';
 import { rejectsLeader } from '../../../engines/placement/filter/store-state';
 import { defaultConfig } from '../../../engines/placement/model/config';
@@ -17,6 +16,7 @@ import { pdCtlOf } from '../../actions/pd-ctl';
 import { shellWord } from '../../actions/shell';
 import { afterLoss, type Models } from '../../judge/after-loss';
 import type { SurvivalModel } from '../../judge/model';
+import { nodeNames } from '../machines';
 import type { SideStep, StopObstacle } from './obstacle';
 
 const messages = {
@@ -61,12 +61,6 @@ function pinned(cause: Message, cure?: SideStep): StopObstacle {
   };
 }
 
-const namesOf = (nodes: readonly Node[]) =>
-  abbreviatedList(
-    nodes.map(({ name }) => name),
-    3,
-  );
-
 /** Returns a setting that keeps PD from moving any leader. */
 const frozenLeadersOf = remembered(({ view, source }: Description): StopObstacle | undefined => {
   const { haltScheduling, leaderScheduleLimit } = view.config.schedule;
@@ -104,7 +98,7 @@ export function leaderObstacleOf(models: Models, domain: FailureDomain): StopObs
   const stopped = new Set(domain.stores.map((store) => byRole.stores[store]));
   const held = granted.filter((node) => stopped.has(node));
   if (held.length > 0) {
-    const args = { names: namesOf(held) };
+    const args = { names: nodeNames(held) };
     return {
       what: 'leader-moves',
       status: 'failed',
@@ -120,7 +114,9 @@ export function leaderObstacleOf(models: Models, domain: FailureDomain): StopObs
   if (pinsBeside([])) return pinned(message(causes.rules));
   if (!pinsBeside([...rejecting.map(({ node }) => node), ...evicted])) return undefined;
   if (pinsBeside(evicted))
-    return pinned(message(causes.evicted, { names: namesOf(evicted.filter((node) => !stopped.has(node))) }));
+    return pinned(
+      message(causes.evicted, { names: nodeNames(evicted.filter((node) => !stopped.has(node))) }),
+    );
   const labels = described.view.config.labelProperty['reject-leader'] ?? [];
   const rejectedBy = (some: typeof labels) =>
     rejecting.flatMap(({ node, store }) =>

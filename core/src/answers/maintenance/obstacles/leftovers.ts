@@ -4,7 +4,6 @@
  */
 
 import { message, type Template, tr } from '../../../base/messages/message';
-import { abbreviatedList } from '../../../base/messages/name-lists';
 import { paragraph } from '../../../base/messages/punctuation';
 import { printDuration } from '../../../base/units/print';
 import type { Description } from '../../../model/description/describe';
@@ -12,6 +11,7 @@ import type { Node } from '../../../model/description/nodes';
 import { pdCtlOf } from '../../actions/pd-ctl';
 import { setDownTime } from '../../actions/planned-stop/down-time';
 import { evictedStoresOf } from '../../actions/planned-stop/names';
+import { nodeNames } from '../machines';
 import { pausedObjects, resumeCaution, resumeCommands } from '../steps/paused-operator';
 import { writtenDownTimeMs } from '../work';
 import type { SideStep, StopObstacle } from './obstacle';
@@ -44,12 +44,6 @@ const steps = {
   ),
   resume: tr('Resume TiDB Operator first, and ask again.'),
 };
-
-const namesOf = (some: readonly { readonly node: Node }[]) =>
-  abbreviatedList(
-    some.map(({ node }) => node.name),
-    3,
-  );
 
 function resuming(described: Description, title: Template): SideStep {
   return {
@@ -85,10 +79,10 @@ export function leftoverObstaclesOf(described: Description, nodes: readonly Node
         what: 'evictions',
         status: 'warning',
         why: message(evicted.length === 1 ? messages.evicted : messages.severalEvicted, {
-          names: namesOf(evicted),
+          names: nodeNames(evicted.map(({ node }) => node)),
           count: evicted.length,
         }),
-        harm: message(messages.suspect, { names: namesOf(evicted) }),
+        harm: message(messages.suspect, { names: nodeNames(evicted.map(({ node }) => node)) }),
       },
   ];
   return obstacles.flatMap((one) => one || []);
@@ -103,10 +97,12 @@ export function leftoverSteps(described: Description, stopped: readonly Node[]):
   const valueMs = described.view.config.schedule.maxStoreDownMs;
   const writtenMs = writtenDownTimeMs(described);
   const all: (SideStep | false)[] = [
-    restarted.length > 0 && { title: message(steps.evictionEnds, { names: namesOf(restarted) }) },
+    restarted.length > 0 && {
+      title: message(steps.evictionEnds, { names: nodeNames(restarted.map(({ node }) => node)) }),
+    },
     staying.length > 0 && {
       title: paragraph([
-        message(steps.evictionStays, { names: namesOf(staying) }),
+        message(steps.evictionStays, { names: nodeNames(staying.map(({ node }) => node)) }),
         message(steps.endEviction),
       ]),
       commands: (access) =>
