@@ -9,7 +9,7 @@ import type { Day } from '../base/units/day';
 import type { Cluster } from '../input/cluster/cluster';
 import { withoutForeignLimits } from '../input/formats/operator/detect';
 import { withPrometheus } from '../input/formats/operator/monitors';
-import { namesBudget } from '../input/formats/operator/pod/budgets';
+import { isEmptyList, namesBudget } from '../input/formats/operator/pod/budgets';
 import { storageClassesIn, withStorageClasses } from '../input/formats/operator/volume-kind';
 import { type Dump, readDump } from '../input/formats/pd/dump';
 import { detectRules } from '../input/formats/pd/rules/detect';
@@ -164,7 +164,7 @@ function readInput(file: InputFile, previous?: AnalysedFile): AnalysedFile {
     return previous?.parsed.text === file.text ? previous : unparsedFile(file.path, file.text);
   if (previous?.kubectl !== undefined && previous.parsed.text === file.text) return previous;
   // kubectl prints the same empty list for every kind, so only the name shows that it is no list of Pods.
-  const isEmptyBudgetList = isBudgetName(nameOf(file.path)) && /\bitems["']?:\s*\[\s*\]/.test(file.text);
+  const isEmptyBudgetList = isBudgetName(nameOf(file.path)) && isEmptyList(file.text);
   const kubectl = isEmptyBudgetList ? undefined : kubectlOutputOf(file);
   if (kubectl?.isMixed) return { ...analyseFile(file.path, file.text, previous), kubectl };
   if (kubectl !== undefined) return { kubectl, ...unparsedFile(file.path, file.text) };

@@ -4,14 +4,15 @@ import type { MapNode } from '../../base/text/tree/node';
 import { textAt } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import { filesOf } from '../../input/cluster/described-in';
-import { budgetFileOf, covers } from '../../input/formats/operator/pod/budgets';
+import { budgetFileOf, covers, isEmptyList, namesBudget } from '../../input/formats/operator/pod/budgets';
+import { isBudgetName } from '../../input/import/kubectl/file-names';
 import type { ReadFile } from '../files';
 import { build } from '../kustomize/build/build';
 import type { BuiltObject } from '../kustomize/build/types';
 import { topsAmong } from '../kustomize/layers';
 import { fileOf, type Layering } from '../kustomize/overlays';
 import { type Rendering, renderingAt } from '../kustomize/rendered-files';
-import { folderOf, isInState, sameFolder } from '../paths';
+import { folderOf, isInState, nameOf, sameFolder } from '../paths';
 import { clustersBeside } from '../state';
 import { dumpsReach, isFoundTemplate } from '../tree/scopes';
 
@@ -63,10 +64,17 @@ function builtWith(cluster: Cluster, { files, layering }: Surroundings): BuiltOb
   return topsAmong(withCluster, tree).flatMap((layer) => build(layer, tree).objects);
 }
 
+/** Returns true for what a failed `kubectl get pdb` leaves in the saved state: nothing, an error, or the start of a list. */
+export function isFailedSave({ path, state, parsed: { text } }: MaybeRenderedFile): boolean {
+  return (state || isInState(path)) && isBudgetName(nameOf(path)) && !namesBudget(text) && !isEmptyList(text);
+}
+
 /** Returns the files with budgets that no layer builds: those beside the cluster, in its saved state, or named with it. */
 export function looseBudgetFiles(cluster: Cluster, around: Surroundings): MaybeRenderedFile[] {
   const { files, clusters, layering } = around;
-  const candidates = files.filter((file) => !file.rendering && budgetFileOf(file.parsed));
+  const candidates = files.filter(
+    (file) => !file.rendering && (budgetFileOf(file.parsed) || isFailedSave(file)),
+  );
   if (!cluster.kubernetes || candidates.length === 0) return [];
   const built = new Set(layering?.layers.flatMap((layer) => build(layer, layering.tree).sources));
   const isBuilt = builtWith(cluster, around).length > 0;

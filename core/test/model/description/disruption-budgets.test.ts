@@ -141,14 +141,18 @@ describe('PodDisruptionBudgets', () => {
     );
   });
 
-  it('doubts only a drain if a list breaks off', () => {
-    const { workspace, cluster } = opened([
-      db,
-      { ...beside, text: stringify(saved).replace('kind: List', '') },
-    ]);
-    assert.deepEqual(
-      [unreadFiles(cluster, workspace).length, unreadFiles(cluster, workspace, 'stops').length],
-      [0, 1],
-    );
-  });
+  const broken: readonly (readonly [name: string, file: InputFile])[] = [
+    ['a list breaks off', { ...beside, text: stringify(saved).replace('kind: List', '') }],
+    ['a saved list is empty', { ...inState, text: '' }],
+    ['an error was saved', { ...inState, text: 'error: You must be logged in to the server' }],
+    ['a saved list ends before its first kind', { ...inState, text: '{"apiVersion":"v1","items":[{"api' }],
+  ];
+  for (const [name, file] of broken)
+    it(`doubts only a drain if ${name}`, () => {
+      const { workspace, cluster } = opened([db, file]);
+      assert.deepEqual(
+        [unreadFiles(cluster, workspace).length, unreadFiles(cluster, workspace, 'stops').length],
+        [0, 1],
+      );
+    });
 });

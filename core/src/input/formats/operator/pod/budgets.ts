@@ -31,6 +31,11 @@ export function namesBudget(text: string): boolean {
   return /\bkind["']? *:\s*["']?PodDisruptionBudget\b/.test(text);
 }
 
+/** Returns true for the list that kubectl prints if it finds nothing. That is the same for every kind. */
+export function isEmptyList(text: string): boolean {
+  return /\bitems["']?:\s*\[\s*\]/.test(text);
+}
+
 /**
  * Returns the budgets of a file, also those in a list, or undefined if it names none. Saved output has no syntax tree,
  * so it is parsed here.
