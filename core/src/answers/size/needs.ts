@@ -308,8 +308,12 @@ export function monthlyCount(
 ): (month: number) => number {
   const counter =
     order.because === null ? undefined : counters.find(({ component }) => component === order.component);
-  const raisedFrom =
-    order.raisedAfter === undefined ? Number.POSITIVE_INFINITY : (order.raisedAfter + 0.5) / monthDays;
+  const { raisedFrom = Number.POSITIVE_INFINITY, raisedAfter } = order;
+  // The day lies in the month before `raisedFrom`, so only that month has to ask for it.
+  const isRaised = (month: number) =>
+    raisedAfter !== undefined &&
+    month * monthDays >= Math.floor((raisedFrom - 1) * monthDays) &&
+    (month >= raisedFrom + 1 / monthDays || month >= (raisedAfter() + 0.5) / monthDays);
   // On shared machines, an earlier month may divide the load differently. Its counts are then no step toward the order.
   const leadsToOrder = (month: number) =>
     counters.every(
@@ -318,7 +322,7 @@ export function monthlyCount(
         other.count({ month, end: 'mid' }) <= other.count({ month: horizon, end: 'mid' }),
     );
   return (month) =>
-    month < raisedFrom && counter && leadsToOrder(month)
+    !isRaised(month) && counter && leadsToOrder(month)
       ? Math.min(
           counter.count({ month, end: 'mid' }),
           Number.isFinite(raisedFrom) ? order.count.mid : Number.POSITIVE_INFINITY,

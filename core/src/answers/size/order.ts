@@ -28,8 +28,8 @@ import { dueReplacement } from './verdict/out-of-service';
  * - `add`: the missing nodes by location.
  */
 export type Order = Omit<Need, 'sentence' | 'byMonth' | 'costPerMonth' | 'safeCount' | 'basis'> & {
-  /** The last day before `raisedFrom` applies, counted from today. */
-  readonly raisedAfter?: number;
+  /** Returns the last day before `raisedFrom` applies, counted from today. That search simulates repairs. */
+  readonly raisedAfter?: () => number;
 };
 
 const messages = {

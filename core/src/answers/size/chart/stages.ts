@@ -87,7 +87,7 @@ export function stagesOf({ today, changed, addsNodes, horizon }: Course, charted
       fillsFirst:
         resource === 'disk-space' &&
         order?.raisedAfter !== undefined &&
-        Math.max(0, order.raisedAfter) === judgedDay,
+        Math.max(0, order.raisedAfter()) === judgedDay,
     };
   });
 }
