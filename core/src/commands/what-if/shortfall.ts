@@ -8,9 +8,10 @@ import { noCountTrouble } from '../../answers/size/out-of-reach';
 import { hasUnpricedTraffic } from '../../answers/size/prices/list-notes';
 import { listedCosts, newNodePrice } from '../../answers/size/prices/machines';
 import { deliveriesOf, givesNodesBack } from '../../answers/size/schedule/deliveries';
-import { ordersOf } from '../../answers/size/verdict/accepted-orders';
+import { countedOrdersOf, ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { relievesDisk } from '../../answers/size/verdict/disks';
 import { lazyFields } from '../../base/collections/lazy-fields';
+import { once } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import type { SizedRole } from '../../base/facts/hardware';
 import { monthDays } from '../../base/units/day';
@@ -64,34 +65,35 @@ export function shortfallOf(described: Description, horizon: number): CapacitySh
     ...rolesShortOfMemory(described),
     ...(poolShortageOf(described, horizon) ? ['tidb' as const] : []),
   ].map((role) => scarcity(role, 'memory'));
+  const counted = once(() => countedOrdersOf(described, horizon).filter(({ short }) => short !== null));
   const unrelieved = () => {
-    const ordered = shortfall.orders.map(({ component }) => component);
+    const ordered = counted().map(({ component }) => component);
     return budgets.filter((one) => one.resource === 'memory' || !relievesDisk(ordered, one.components));
   };
   const shortfall: CapacityShortage = lazyFields<CapacityShortage>({
     orders: () => ordersOf(described, horizon).filter(({ short }) => short !== null),
     scarce: () => [
-      ...shortfall.orders.flatMap(scarcitiesOf),
-      ...ofBudgets(budgets.filter((one) => shortfall.orders.length === 0 || !withoutData.includes(one))),
+      ...counted().flatMap(scarcitiesOf),
+      ...ofBudgets(budgets.filter((one) => counted().length === 0 || !withoutData.includes(one))),
       ...cores,
       ...memory,
     ],
     unavoidable: () => [...ofBudgets(withoutData), ...cores],
     size: () =>
       noCountTrouble(described, horizon) === undefined
-        ? addedNodes(shortfall.orders) + unrelieved().length + cores.length + memory.length
+        ? addedNodes(counted()) + unrelieved().length + cores.length + memory.length
         : Number.MAX_VALUE,
     beyondNodes: () =>
       [
         ...(shortfall.size === Number.MAX_VALUE ? shortfall.scarce : []),
-        ...shortfall.orders
+        ...counted()
           .filter(({ costsQuorum, present, count }) => costsQuorum || isOutOfProportion(present, count.mid))
           .map(({ component }) => ({ role: roleOf(component) })),
         ...ofBudgets(unrelieved()),
         ...cores,
         ...memory,
       ].map(({ role }) => role),
-    cost: () => costWith(described, shortfall.orders, horizon),
+    cost: () => costWith(described, givesNodesBack(described) ? shortfall.orders : counted(), horizon),
   });
   return shortfall;
 }
