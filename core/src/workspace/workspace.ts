@@ -180,7 +180,7 @@ function readInput(file: InputFile, previous?: AnalysedFile): AnalysedFile {
 export function openWorkspace(
   files: readonly InputFile[],
   options: WorkspaceOptions = {},
-  previous?: Workspace,
+  previous?: Pick<Workspace, 'files'>,
   stopwatch = new Stopwatch(),
 ): Workspace {
   const previousByPath = new Map(previous?.files.map((file) => [file.path, file]));

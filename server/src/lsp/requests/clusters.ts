@@ -41,7 +41,11 @@ export function clusters(
 ): Promise<ClustersAnswer> {
   const { uri } = params;
   return withListedFile(session, uri, {
-    recognised: (document, files) => clustersOf(session, document, { ...files }, params, token),
+    recognised: (document, files) => {
+      // The side bar asks for all names first. The worker for their verdicts can start meanwhile.
+      session.jobRunner.prepare();
+      return clustersOf(session, document, { ...files }, params, token);
+    },
     other: (listed, files) => ({
       clusters: listed.map((one) => unreadCluster(one, uri, languageOf(session, uri))),
       files,
