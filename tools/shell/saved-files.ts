@@ -235,10 +235,11 @@ describe('printed commands that save files', function () {
         });
 
         for (const [failure, failing] of Object.entries(failures))
-          it(`keeps and names them if each command ${failure}`, () => {
+          it(`keeps them if each command ${failure}`, () => {
             const before = writeOld(files);
-            const { status, stdout } = alone(shell, script, failing, join(root, folder));
-            assert.deepEqual([status, saved(), stdout.match(/^\S+(?= is old)/gm)], [1, before, files]);
+            const { status } = alone(shell, script, failing, join(root, folder));
+            const kept = Object.entries(saved()).filter(([file]) => !file.endsWith('.tmp'));
+            assert.deepEqual([status, Object.fromEntries(kept)], [1, before]);
           });
       });
   }

@@ -8,7 +8,7 @@ import { type Headline, statusMarks } from '../model/results/outcome';
 import type { Part } from '../model/results/statements/remark';
 import { type ChosenStatements, chooseStatements } from './first-screen';
 import { type KeyFigure, wordedFigure } from './key-figure';
-import { isHint, standaloneCommands, withOwnSetup } from './standalone-commands';
+import { placeholderSentences, standaloneCommands, withOwnSetup } from './standalone-commands';
 import type { Section, Statement, Summary, Table, Value } from './summary';
 
 const titles = { why: tr('Why'), todo: tr('To do'), also: tr('Also'), assumed: tr('Assumed') };
@@ -25,7 +25,7 @@ const messages = {
   steps: tr('{count} more steps'),
   oneOption: tr('1 more option'),
   options: tr('{count} more options'),
-  everyOption: tr('every option'),
+  everyOption: tr('any other options'),
   oneAssumption: tr('1 assumption'),
   assumptions: tr('{count} assumptions'),
 };
@@ -77,7 +77,12 @@ export interface Screen extends Readonly<Record<Part, readonly ScreenLine[]>> {
 export function composeScreen(summary: Summary, language: Language, extent: Extent): Screen {
   const { outcome, table, wholeTable } = summary;
   const isWhole = extent === 'all' || extent === 'rest';
-  const statements = summary.statements.flatMap((one) => one.standsFor?.(isWhole) ?? one);
+  const statements = summary.statements
+    .flatMap((one) => one.standsFor?.(isWhole) ?? one)
+    .map(
+      (one): Statement =>
+        extent === 'first' && one.row ? { ...one, ...one.row, part: 'figures', rank: 'vital' } : one,
+    );
   const choice = chooseStatements({ ...summary, statements });
   const chosen = choice.ordered.filter(
     (one) => !(isWhole && one.isDigest) && (extent === 'all' || choice.shown.has(one) !== isWhole),
@@ -88,17 +93,22 @@ export function composeScreen(summary: Summary, language: Language, extent: Exte
     choice.ordered.flatMap(({ step }) => step ?? []),
     extent === 'first' ? 'each' : chosen.flatMap(({ step }) => step ?? []),
   );
+  const printed: string[] = [];
   const linesOf = (part: Part) =>
     chosen
       .filter((one) => partOf(one) === part)
       .map((one) => (summary.hasOverview && one.isDigest ? { ...one, isDigest: false } : one))
-      .map((one) => lineOf(one, one.step && steps.get(one.step), language, extent))
+      .map((one) => {
+        const line = lineOf(one, one.step && steps.get(one.step), language, extent, printed);
+        printed.push(...(line.step?.commands ?? []));
+        return line;
+      })
       .filter(({ text }) => text !== '');
   const lines = {
     reason: linesOf('reason'),
     figures: linesOf('figures'),
     why: linesOf('why'),
-    todo: extent === 'first' ? withHintsOnce(linesOf('todo')) : linesOf('todo'),
+    todo: linesOf('todo'),
     also: linesOf('also'),
     assumed: linesOf('assumed'),
   };
@@ -165,23 +175,27 @@ function worded(text: Wording, language: Language): string {
   return typeof text === 'string' ? text : render(text, language);
 }
 
+/** `earlier` has the commands above this line, so that a placeholder is explained only once. */
 function lineOf(
   statement: Statement,
   step: Statement['step'],
   language: Language,
   extent: Extent,
+  earlier: readonly string[],
 ): ScreenLine {
   const { id, topic, rank, isAlternative, edit, status, source, label = '', note, table } = statement;
-  const commands = step && extent === 'first' ? standaloneCommands(step) : undefined;
+  const standalone = step && extent === 'first' ? standaloneCommands(step) : undefined;
+  const commands = standalone?.commands;
   const fits = commands !== undefined && commands.join('\n').split('\n').length <= maxCommandLines;
   const waits = extent === 'first' && !fits && Boolean(statement.isDigest || step?.commands.length);
   const own = worded(statement.text, language);
-  // A colon introduces the commands, so it ends the sentence if they are left out.
+  const notes = fits ? [...(standalone?.sentences ?? []), ...placeholderSentences(commands, earlier)] : [];
+  // A colon introduces the commands, so it ends the sentence if they are left out or do not follow at once.
   const losesCommands = (extent === 'hover' || waits) && Boolean(step?.commands.length);
-  const text = losesCommands ? own.replace(/[:：]$/, punctuation(language).stop) : own;
+  const text = losesCommands || notes.length > 0 ? own.replace(/[:：]$/, punctuation(language).stop) : own;
   // `unless` is a sentence that warns when not to take the step.
   const { unless, ...action } = step ?? { commands: [] };
-  const sentences = [text, unless, waits ? message(messages.commandsWait) : undefined];
+  const sentences = [text, unless, ...notes, waits ? message(messages.commandsWait) : undefined];
   const isBare = extent === 'first' || extent === 'hover';
   return {
     id,
@@ -197,16 +211,6 @@ function lineOf(
     step: step && (isBare ? { ...action, setup: [], commands: fits ? commands : [] } : action),
     table: table?.(),
   };
-}
-
-/** Keeps the comment on a shell variable only where it first appears. The later commands still refuse to run without a value. */
-function withHintsOnce(lines: readonly ScreenLine[]): ScreenLine[] {
-  const all = lines.map(({ step }) => step?.commands ?? []);
-  return lines.map((line, at) => {
-    const earlier = all.slice(0, at).flat();
-    const commands = all[at]?.filter((one) => !(isHint(one) && earlier.includes(one))) ?? [];
-    return line.step ? { ...line, step: { ...line.step, commands } } : line;
-  });
 }
 
 /** A table may be costly, so it is read only for a section that has nothing else. */

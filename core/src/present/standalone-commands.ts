@@ -3,14 +3,16 @@
  * function only once, in the `setup` of the first step that needs it, but a screen may leave that step out.
  */
 
+import { withoutAnswers } from '../answers/actions/questions';
 import { callsFunction, variablesIn } from '../answers/actions/setup';
+import { type Message, message, tr } from '../base/messages/message';
 import type { NextStep } from '../model/results/next-step';
 
 type Script = Pick<NextStep, 'commands' | 'setup'>;
 
 const nameOf = (definition: string) => /^(?:export )?(\w+)/.exec(definition)?.[1] ?? '';
-/** Returns what the guard of an unknown variable tells the user to put into it. */
-const hintOf = (definition: string) => /^export \w+="\$\{\w+:\?(.+)\}"$/.exec(definition)?.[1];
+/** A guard stops a script while a variable has no value. */
+const isGuard = (definition: string) => /^export (\w+)="\$\{\1:\?.*\}"$/.test(definition);
 const isFunction = (definition: string) => /^\w+\(\)/.test(definition);
 
 function uses(texts: readonly string[], definition: string): boolean {
@@ -55,16 +57,54 @@ export function withOwnSetup<Step extends Script>(
   return copies;
 }
 
-/** Returns true for a line of `standaloneCommands` that only says what to put into a variable. */
-export function isHint(line: string): boolean {
-  return /^# [A-Z][A-Z\d_]*: .*$/.test(line);
+/** Matches a comment, a condition or a loop. */
+const scriptSyntax = /(?:^|\s)#\s|^ *(?:if|for|while|until) /m;
+
+/** The placeholders that need a sentence. Any other is named after its variable, such as `<your-table>`. */
+const placeholders = [
+  {
+    variable: /(?<=tiup.*)\$\{CLUSTER(?::\?)?\}/gi,
+    placeholder: '<cluster-name>',
+    about: tr('Replace {placeholder} with the name that `tiup cluster list` shows.'),
+  },
+  {
+    variable: /(?<=:\/\/)\$\{PD(?::\?)?\}/g,
+    placeholder: '<pd-address>',
+    about: tr('Replace {placeholder} with the HOST:PORT of a PD member.'),
+  },
+];
+
+/**
+ * Puts a placeholder in the place of each `${NAME}`. A shell reads it as the input from a file that does not exist, and
+ * runs nothing. Within quotes, it is no valid SQL, name or size. A `${NAME:?}` may be a secret, for which any text is valid,
+ * so it stays.
+ */
+function withPlaceholders(command: string): string {
+  return placeholders
+    .reduce((text, { variable, placeholder }) => text.replace(variable, placeholder), command)
+    .replace(
+      /(?<!\\)\$\{([A-Z][A-Z\d_]*)\}/g,
+      (_, name: string) => `<your-${name.toLowerCase().replaceAll('_', '-')}>`,
+    );
+}
+
+/** Returns the sentences on those placeholders of `commands` that the `earlier` commands do not have. */
+export function placeholderSentences(commands: readonly string[], earlier: readonly string[]): Message[] {
+  return placeholders.flatMap(({ placeholder, about }) => {
+    const hasIt = (command: string) => command.includes(placeholder);
+    return commands.some(hasIt) && !earlier.some(hasIt) ? message(about, { placeholder }) : [];
+  });
 }
 
 /**
- * Returns commands that need no shell function, with the known values in place of their variables. It is undefined if
- * the step needs a function, except for plain calls of `pd`. `setup` must have all that the commands use.
+ * Returns commands that a DBA would type, with values or placeholders in place of their variables, and the sentences that
+ * replace their comments. It is undefined if the step is a script, or needs a function other than plain calls of `pd`.
+ * `setup` must have all that the commands use.
  */
-export function standaloneCommands({ commands, setup = [] }: Script): string[] | undefined {
+export function standaloneCommands(script: Script): { commands: string[]; sentences: Message[] } | undefined {
+  const { setup = [] } = script;
+  const { commands, sentences } = withoutAnswers(script.commands);
+  if (commands.some((command) => scriptSyntax.test(command))) return undefined;
   const functions = setup.filter(isFunction);
   const pdCtl = /^pd\(\).*\n +(.*) "\$@"/.exec(functions.find((one) => nameOf(one) === 'pd') ?? '')?.[1];
   // A call whose result decides what runs next needs the function, because pd-ctl itself never fails.
@@ -81,15 +121,6 @@ export function standaloneCommands({ commands, setup = [] }: Script): string[] |
       : command.replace(/(?<!\\)\$\{(\w+)(?::\?)?\}/g, (whole, name: string) => values.get(name) ?? whole),
   );
   const needed = setup.filter((one) => uses(filled, one));
-  const hints = new Map(needed.flatMap((one) => (hintOf(one) ? [[nameOf(one), hintOf(one)]] : [])));
-  if (filled.some((command) => command.includes('<<'))) return [...needed, ...filled];
-  // The shell refuses a command while its `${NAME:?}` is unset, so a comment can take the place of the guard.
-  return [
-    ...needed.map((one) => (hints.has(nameOf(one)) ? `# ${nameOf(one)}: ${hints.get(nameOf(one))}` : one)),
-    ...filled.map((command) =>
-      command.replace(/(?<!\\)\$\{(\w+)\}/g, (whole, name: string) =>
-        hints.has(name) ? `\${${name}:?}` : whole,
-      ),
-    ),
-  ];
+  const keepsVariables = !needed.every(isGuard) || filled.some((command) => command.includes('<<'));
+  return { commands: keepsVariables ? [...needed, ...filled] : filled.map(withPlaceholders), sentences };
 }

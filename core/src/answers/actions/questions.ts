@@ -7,6 +7,7 @@
 import {
   type Language,
   localized,
+  type Message,
   message,
   render,
   type Template,
@@ -26,6 +27,9 @@ const answers = {
   login: tr('ssh may ask whether to trust the machine, and for a password.'),
   sql: tr('mysql asks for the password of TiDB’s root. Type it.'),
 };
+
+/** The program's own prompt says as much. */
+const obviousAnswers = [answers.confirmed, answers.ssh, answers.login, answers.sql];
 
 /** TiUP accepts only this sentence for `scale-in --force`. */
 const forcedSentence = 'Yes, I know my data might be lost.';
@@ -66,6 +70,20 @@ export function withAnswers(commands: readonly Wording[]): Wording[] {
       templates.map((template) => `# ${render(message(template, { sentence: forcedSentence }), language)}\n`);
     return [localized((language) => (answerLines(language).join('') + comments).trimEnd()), command];
   });
+}
+
+/**
+ * Takes the comments of `withAnswers` out again, for a first screen. Only the answers that a DBA could get wrong are
+ * returned, as sentences.
+ */
+export function withoutAnswers(commands: readonly string[]): { commands: string[]; sentences: Message[] } {
+  const bare = commands.flatMap((text, index) => {
+    const isComment = text.split('\n').every((line) => line.startsWith('#'));
+    const count = isComment ? answersTo(commands[index + 1] ?? '').length : 0;
+    return text.split('\n').slice(count).join('\n') || [];
+  });
+  const needed = [...new Set(bare.flatMap(answersTo))].filter((one) => !obviousAnswers.includes(one));
+  return { commands: bare, sentences: needed.map((one) => message(one, { sentence: forcedSentence })) };
 }
 
 /** Splits commands into the blocks that can each be pasted at once. A command that asks is the last of its block. */

@@ -1,17 +1,16 @@
 /**
  * Builds the shell commands that save a program's output. They write a temporary file, and replace the real one only
  * after the program has succeeded and its output has passed a check. So a run during an outage keeps the last good
- * state, and names it as old. No reader takes a temporary file, because its name ends in `.tmp`.
+ * state. No reader takes a temporary file, because its name ends in `.tmp`.
  */
 
-import { type Language, localized, type Message, message, render, tr } from '../../base/messages/message';
+import { type Language, message, render, tr } from '../../base/messages/message';
 import { earlierListsFolder } from '../../input/import/history/history';
 import { shellWord } from './shell';
 
 const messages = {
   old: tr('{file} is old'),
   missing: tr('{file} was not saved'),
-  oldOrMissing: tr('{file} is old or missing'),
 };
 
 /** Returns the lines of a check that accepts JSON, and also a reply that matches `pattern`. */
@@ -105,14 +104,11 @@ export function withFunctions(definitions: readonly (readonly string[])[], comma
 
 /**
  * Returns a command that needs no shell function, for the first screen of an answer. It replaces `file` if all
- * `commands` succeed and a line matches `pattern`. That is enough only for programs whose exit code can be trusted.
+ * `commands` succeed and a line matches `pattern`. That is enough only for programs whose exit code can be trusted. The
+ * pattern is needed because kubectl also succeeds if it finds nothing.
  */
-export function saveInOneCommand(file: string, commands: readonly string[], pattern: string): Message {
+export function saveInOneCommand(file: string, commands: readonly string[], pattern: string): string {
   const temporary = file.replace(/\.\w+$/, '.tmp');
   const writes = commands.map((command, index) => `${command} ${index === 0 ? '>' : '>>'} ${temporary}`);
-  const isWhole = `${writes.join(' &&\n  ')} && grep -q ${shellWord(pattern)} ${temporary}`;
-  return localized((language) => {
-    const warning = shellWord(render(message(messages.oldOrMissing, { file }), language));
-    return `if ${isWhole}; then mv -f ${temporary} ${file}; else rm -f ${temporary}; echo ${warning}; false; fi`;
-  });
+  return `${writes.join(' &&\n  ')} && grep -q ${shellWord(pattern)} ${temporary} && mv -f ${temporary} ${file}`;
 }

@@ -37,7 +37,7 @@ const downtime = {
   slow: tr('{disturbed} for the slow disk.'),
   other: tr('{disturbed} during the downtime.'),
   pdLeader: tr('All requests are affected if PD’s leader is among the failed nodes.'),
-  hibernating: tr('A Region that hibernates notices a hanging leader much later.'),
+  hibernating: tr('Idle Regions hibernate, so they take much longer to notice that their leader hangs.'),
 };
 
 /** Says what keeps the cluster serving. It is undefined if something stops it, or may. */

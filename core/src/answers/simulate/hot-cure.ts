@@ -15,7 +15,7 @@ import type { Ending } from './ending';
 const messages = {
   autoRandom: tr('Change the key of table {table} to AUTO_RANDOM.'),
   autoRandomUnless: tr(
-    'This needs a key of one column that TiDB fills in. For any other key, set the table’s keyType in the plan file. Pause the inserts until the command has set AUTO_RANDOM_BASE, or new ids can repeat old ones. The ids no longer rise, and this cannot be undone.',
+    'The ids then no longer rise, and this cannot be undone. Pause the inserts until the command has set AUTO_RANDOM_BASE, or new ids can repeat old ones. The command needs a key of one column whose values TiDB generates. If your key is different, set the table’s keyType in the plan file to get other advice.',
   ),
   shard: tr('Shard the row IDs of table {table}.'),
   shardUnless: tr('An index on a rising column stays hot.'),
@@ -26,9 +26,11 @@ const messages = {
   split: tr('Split table {table} before the writes begin.'),
   splitUnless: tr('Do it at most an hour before, because PD merges Regions that stay empty.'),
   spreads: tr(
-    '{step} In a simulation, the busiest store then leads {after} of the writes instead of {before}.',
+    '{step} In a simulation, the busiest store then takes {after} of the writes instead of {before}.',
   ),
-  takesMore: tr('{step} In a simulation, the cluster then accepts {after} instead of {before}.'),
+  takesMore: tr(
+    '{step} In a simulation, the cluster then accepts {after} of the writes instead of {before}.',
+  ),
 };
 
 /**

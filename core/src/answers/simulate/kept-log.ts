@@ -10,10 +10,10 @@ import type { Ending } from './ending';
 
 const messages = {
   size: tr(
-    'The running stores keep the Raft log for those that are down. It takes up to {bytes} on store {address}.',
+    'While a store is down, the other stores keep the Raft log that it has missed. That log takes up to {bytes} on store {address}.',
   ),
   cure: tr(
-    'The Raft log is freed once the stores have caught up or are replaced. To keep less of it, lower raftstore.raft-log-gc-size-limit. A store then needs snapshots to catch up.',
+    'The Raft log is freed once the failed stores have caught up or are replaced, so keep the outage short. To keep less log, lower raftstore.raft-log-gc-size-limit. A returning store then needs snapshots to catch up.',
   ),
   later: tr('If the outage goes on, the Raft log fills a disk after about {time}.'),
 };

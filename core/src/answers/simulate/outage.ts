@@ -72,13 +72,15 @@ const messages = {
   pdCut: tr('No PD member reaches a majority of the {count} members, so PD gives out no timestamps.'),
   tidb: tr('Without {parts}, no TiDB server takes connections.'),
   tiproxy: tr('Without {parts}, no TiProxy takes connections.'),
-  alsoQuorums: tr('In addition, {share} of the Regions lose their quorum.'),
+  alsoQuorums: tr('In TiKV, {share} of the Regions lose their quorum too.'),
   allStart: tr('Nothing is lost as long as the failed stores can start again.'),
   oneStarts: tr('Nothing is lost as long as one of them can start again.'),
   namedStart: tr('Nothing is lost as long as {parts} can start again.'),
   stillRun: tr('Nothing is lost, because the stores keep their data.'),
   disksLost: tr('If the disks are lost too, only an unsafe recovery or a backup brings that data back.'),
-  noCopy: tr('{share} of the data has no other replica. If the disks are gone, only a backup restores it.'),
+  noCopy: tr(
+    '{share} of the data has no other replica. If the disks are gone, only a backup restores that data, and an unsafe recovery does not.',
+  ),
 };
 
 const englishNumbers = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];

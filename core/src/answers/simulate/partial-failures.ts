@@ -14,7 +14,9 @@ const messages = {
   slow: tr(
     'The leaders stay on the slow disk of {subject}, so their writes are slow. PD evicts them only if evict-slow-store runs and exactly one store reaches the slow score 100.',
   ),
-  full: tr('TiKV refuses writes on the full disk of {subject}, and hands its leaders over where it can.'),
+  full: tr(
+    'TiKV refuses writes on the full disk of {subject}. It moves the leaders to other stores where it can.',
+  ),
   refused: tr('Writes fail until the disks work again. They are {share} of all requests.'),
   refusedFirst: tr('Writes fail for a while. They are {share} of all requests.'),
   waiting: tr('Writes wait until the disks recover. They are {share} of all requests.'),

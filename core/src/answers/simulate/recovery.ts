@@ -11,7 +11,7 @@ import { drAutoSyncOf } from './replication';
 
 export const recoveryReasons: Readonly<Record<Exclude<RecoveryRefusal, 'no-pd'>, Template>> = {
   'store-up': tr(
-    'PD refuses the whole request, because {node} is up and connected. Name only stores that have been silent for more than 20 s.',
+    'PD refuses the whole unsafe recovery, because {node} is up and connected. Name only stores that have been silent for more than 20 s.',
   ),
   'recovery-running': tr('Another recovery is still running. Name all lost stores in one recovery.'),
   'recovery-timeout': tr(
@@ -37,7 +37,7 @@ const stagePhrases: Readonly<Partial<Record<RecoveryStage, Template>>> = {
 const messages = {
   regionsKnownAgain: tr('knows all recovered Regions again'),
   forced: tr(
-    'In {share} of the Regions, confirmed writes that only the lost stores had may be lost, and transactions may be incomplete.',
+    'In {share} of the Regions, confirmed writes may be lost if only the failed stores had them. Transactions may then be incomplete.',
   ),
   inSync: tr('Confirmed writes may be lost unless the file DR_STATE of a surviving PD says sync.'),
   emptied: tr(

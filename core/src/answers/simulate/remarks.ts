@@ -33,6 +33,9 @@ const messages = {
   outOfSpace: tr(
     'TiKV keeps no reserve here, so a full disk takes it down. It needs free space to start again.',
   ),
+  refused: tr(
+    'A full disk takes no writes. Some Regions have too few other replicas left to reach a majority without it.',
+  ),
   noBucket: tr('Some data of TiFlash is out of reach.'),
   transactions: tr('TiKV does not depend on TiFlash, so transactions go on.'),
   placeholder: tr(
@@ -78,6 +81,8 @@ export function simulationRemarks(
     failing || figures.outage || failures.length === 0
       ? undefined
       : stage.periods.flatMap((one) => analyticsDuring(script.start, one) ?? [])[0];
+  // A disk that a fault or the simulated writes fill has a remark of its own.
+  const refusesWrites = faults.length === 0 && stage.writing === undefined && ending.lastPeriod.refused > 0;
   // The times of a simulation do not grow with the Regions that wake at once.
   const many = manyRegionsOf(script.described.source.cluster, () => script.described);
   return remarksFrom([
@@ -93,6 +98,10 @@ export function simulationRemarks(
     {
       ...whyRow('downtime', 'downtime', downtimeMessage(ending, figures)),
       rank: figures.outage?.share === 1 ? 'detail' : 'main',
+    },
+    {
+      ...whyRow('refused', 'cause:refused', refusesWrites && message(messages.refused)),
+      rank: 'detail',
     },
     { ...whyRow('handover', 'downtime:handover', handoverRemark(ending)), rank: 'detail' },
     ...ofWrites,

@@ -50,6 +50,9 @@ const messages = {
   compact: tr(
     'To free the space sooner, run `tikv-ctl --pd ADDRESS compact-cluster -c write,default --bottommost force` once garbage collection has passed. Run it off-peak, because it loads the disks.',
   ),
+  collect: tr(
+    'Wait for garbage collection. To get the space sooner, lower tidb_gc_life_time. FLASHBACK can then no longer bring back data that is older than the new value.',
+  ),
   oldVersions: tr(
     'Old versions of overwritten rows take up to {bytes} of the disks, because tidb_gc_life_time keeps them for {time}.',
   ),
@@ -299,6 +302,8 @@ export function writeRemarks(
   const isDeleted =
     unreclaimedBytes(ending) > 0 || Boolean(ending.stage.writing?.writes.garbage.freed.length);
   const space = compactionNotes(ending).length > 0 ? messages.untilCompacted : messages.untilCollected;
+  const awaitsCollection =
+    space === messages.untilCollected && ending.failures.length === 0 && unreclaimedBytes(ending) > 0;
   return [
     { ...why, id: 'hot-table', topic: 'hot-region', texts: [hot !== null && hotTableMessage(ending, hot)] },
     { ...why, id: 'space', topic: 'disks:deleted', texts: [isDeleted && message(space)] },
@@ -312,6 +317,13 @@ export function writeRemarks(
     ...keptLogRemarks(ending, keptLog),
     { ...why, id: 'old-versions', topic: 'disks:versions', texts: oldVersionNotes(ending) },
     { ...why, id: 'compact', topic: 'disks:compact', part: 'todo', texts: compactionNotes(ending) },
+    {
+      ...why,
+      id: 'collect',
+      topic: 'disks:collect',
+      part: 'todo',
+      texts: [awaitsCollection && message(messages.collect)],
+    },
     {
       ...why,
       id: 'profile',

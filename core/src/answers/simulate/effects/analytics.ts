@@ -22,7 +22,9 @@ const messages = {
   otherWrite: tr(
     'Analytical queries should go on, because another Write Node has a replica of the same data.',
   ),
-  otherCompute: tr('Running analytical queries fail, and new ones use the other Compute Nodes.'),
+  otherCompute: tr(
+    'Analytical queries that are running at that moment fail. New ones use the other Compute Nodes.',
+  ),
 };
 
 export interface Analytics {

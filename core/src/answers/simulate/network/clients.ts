@@ -16,7 +16,7 @@ import { alsoFailing } from '../../cuts/site-reach';
 import type { Ending } from '../ending';
 
 const messages = {
-  write: tr('Afterwards a write waits {after} on the network instead of {before}.'),
+  write: tr('After the failure, a write waits {after} on the network instead of {before}.'),
   read: tr('Afterwards a read waits {after} on the network instead of {before}.'),
   writeMeanwhile: tr('Meanwhile a write waits {after} on the network instead of {before}.'),
   readMeanwhile: tr('Meanwhile a read waits {after} on the network instead of {before}.'),

@@ -22,7 +22,7 @@ import { cutTitle } from './title';
 
 const messages = {
   noFailover: tr(
-    'The leaders that TiDB cannot reach do not fail over, because every node is up and every Region keeps a majority.',
+    'TiDB cannot reach some leaders. They do not fail over, because every node is up and every Region keeps a majority.',
   ),
   forwarded: tr('TiDB forwards its requests through followers, because enable-forwarding is on.'),
   noProxy: tr(
@@ -33,7 +33,7 @@ const messages = {
     'The application is in {site}, which is cut off from the majority. Its nodes keep running.',
   ),
   balancer: tr(
-    'This holds only for clients that use the other TiDB. Your load balancer must stop using {servers}.',
+    'Your load balancer must stop using {servers}. Only the clients that use the other TiDB are served.',
   ),
   fail: { ...tr('Queries from {sites} fail until you act'), short: tr('Queries fail until you act') },
   someFail: {

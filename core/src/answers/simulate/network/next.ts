@@ -25,7 +25,7 @@ type Step = Unrendered<NextStep>;
 
 const messages = {
   repair: [tr('Repair the link {links}.'), tr('Repair the links {links}.')],
-  stopNothing: tr('Do not stop a TiKV or a PD before that.'),
+  stopNothing: tr('Do not stop a TiKV or a PD until the network is repaired.'),
   send: tr('Send the application to {servers}.'),
   withPd: tr(
     'Keep PD’s leader in {site} (pd-ctl: `member leader transfer`), and send the application to {servers}.',

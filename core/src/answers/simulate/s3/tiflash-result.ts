@@ -23,7 +23,7 @@ const messages = {
   overflows: tr('A Write Node’s disk is full before S3 returns.'),
   behind: tr('The Write Nodes may never catch up, because the workload’s writes take all their cores.'),
   warm: tr(
-    'Compute Nodes fetch {bytes} from S3 into cold caches. Queries are slower until that is done, after {time}.',
+    'Compute Nodes fetch {bytes} from S3 into cold caches. Queries are slower until the caches have filled after {time}.',
   ),
   cold: tr('Compute Nodes must fetch {bytes} into cold caches once S3 returns.'),
   noHotData: tr(

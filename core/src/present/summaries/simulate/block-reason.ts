@@ -34,7 +34,7 @@ const reasonsByCode: Readonly<Record<string, Reason>> = {
   },
   'low-space': {
     block: 'no-room',
-    why: tr('PD cannot rebuild all missing replicas, because it puts none on a disk that is too full.'),
+    why: tr('PD cannot rebuild all missing replicas, because the disks that could take them are too full.'),
   },
   'label-constraint': noMatch,
   'rule-fit': noMatch,

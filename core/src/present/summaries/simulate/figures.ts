@@ -30,6 +30,7 @@ const messages = {
   load: tr('Peak load'),
   dataLost: tr('Data lost'),
   regions: tr('{share} of the Regions'),
+  ifGone: tr('if the disks are gone'),
   ifBack: tr('none, if the stores come back'),
   lastWrites: tr('possibly the last writes'),
   forced: tr('possibly the last writes in {share} of the Regions'),
@@ -232,6 +233,7 @@ function lossOf(result: SimulateResult): FigureReading {
     const share = printShare(lost);
     return {
       text: message(messages.regions, { share }),
+      note: recovery ? undefined : message(messages.ifGone),
       status: 'failed',
       large: { value: share, note: message(few.ofRegions), clause: message(clauses.lost, { share }) },
     };

@@ -23,8 +23,10 @@ const messages = {
     'PD’s leader is assumed to be in {site}, which is the worst case.<cli> To choose another site, add --pd-leader.</cli>',
   ),
   known: tr('The answer holds while PD’s leader is in {site}.'),
-  schema: tr('A TiDB that cannot reach the schema’s Region refuses all writes with error 8027.'),
-  noRoute: tr('The network is assumed to find no other route.'),
+  schema: tr(
+    'If a TiDB cannot reach the Region that holds the schema, it also refuses all writes with error 8027.',
+  ),
+  noRoute: tr('The network is assumed to find no other route around the cut.'),
 };
 
 /** Returns what is cut, and for how long. */

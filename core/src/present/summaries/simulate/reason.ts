@@ -7,7 +7,7 @@ import type { Statement } from '../../summary';
 /** Each entry lists ids of statements, and the first that exists becomes one part of the reason. */
 type Choices = readonly (readonly string[])[];
 
-const interruption = ['recovered', 'restart', 'outage', 'cut', 'fault', 'downtime'];
+const interruption = ['recovered', 'restart', 'outage', 'cut', 'fault', 'downtime', 'refused'];
 const survival = ['cut', 'fault', 'survival'];
 const ofWrites = [
   'log-fills',

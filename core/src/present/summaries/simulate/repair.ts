@@ -17,7 +17,7 @@ const messages = {
   earlier: tr('needed only for a store that was down or leaving before'),
   starts: tr('starts after {time}'),
   mayStart: tr('may start after {time}'),
-  onlyReplicas: tr('{start}, but only rebuilds replicas'),
+  onlyReplicas: tr('{start}, but does not end the outage'),
   catchesUp: tr('replicas catch up when the link is back'),
   notStarted: tr('not started within the {time} simulated'),
   running: tr('not done within the {time} simulated'),
@@ -236,17 +236,24 @@ export function repairCauses(result: SimulateResult): Statement[] {
   const [largest] = operations.toSorted((a, b) => b.bytes - a.bytes);
   // The headline names the setting, so the reason says what follows from it.
   const isHeadline = blockage?.block === 'repair-off' && result.outcome.decidedBy === 'repair';
+  // The figure says that no repair is possible, and the outage is the reason.
+  const isImpossible = blockage?.block === 'impossible';
   return [
     ...statementsOf(
       { id: 'repair', topic: 'repair:risk', ...why },
       isHeadline && message(messages.staysShort),
     ),
     ...statementsOf(
-      { id: 'repair', topic: 'repair', ...why, rank: isHeadline ? 'detail' : 'main' },
+      { id: 'repair', topic: 'repair', ...why, rank: isHeadline || isImpossible ? 'detail' : 'main' },
       blockage ? message(blockage.why) : course,
     ),
     ...statementsOf(
-      { id: 'shared-machine', topic: 'repair:together', part: 'also', rank: 'main' },
+      {
+        id: 'shared-machine',
+        topic: 'repair:together',
+        part: 'also',
+        rank: isImpossible ? 'detail' : 'main',
+      },
       repair?.together ? message(messages.together, { share: printShare(repair.together) }) : undefined,
     ),
     ...statementsOf(

@@ -8,6 +8,7 @@ import { remarksOf } from '../../../model/results/statements/remark';
 import type { Statement } from '../../summary';
 import { repairStatements, type SummaryOptions, statementsOf } from '../parts';
 import { actionStatements } from './actions';
+import { withFallbackAction } from './fallback-action';
 import { figureStatements } from './figures';
 import { loadStatements } from './load';
 import { networkStatements } from './network';
@@ -28,7 +29,7 @@ const messages = {
 
 export function simulateStatements(result: SimulateResult, options: SummaryOptions): Statement[] {
   const { outcome, outage, mistake, verdict, unplaced, timeAssumes, writes } = result;
-  return withReason(result, [
+  const statements = withReason(result, [
     ...figureStatements(result),
     ...statementsOf({ id: 'outage', topic: 'cause:outage', part: 'why', rank: 'vital' }, outage?.sentence),
     ...statementsOf({ id: 'restart', topic: 'cause:restart', part: 'why', rank: 'vital' }, verdict.cause),
@@ -73,6 +74,7 @@ export function simulateStatements(result: SimulateResult, options: SummaryOptio
       timeAssumes && assumedDataNote(timeAssumes),
     ),
   ]);
+  return withFallbackAction(result, statements);
 }
 
 /** Counts the expectations of a scenario, and names each missed one that the headline does not. */

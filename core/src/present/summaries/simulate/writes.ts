@@ -36,7 +36,7 @@ const messages = {
     'The Raft log no longer has the missed writes, so {bySnapshot} Regions catch up by snapshot.',
   ),
   hotLeader: tr('At the end, the leader of the hot Region of table {table} is on store {store}.'),
-  used: tr('The data on all TiKV goes from {from} to {to}.'),
+  used: tr('The data on all TiKV disks together goes from {from} to {to}.'),
   noDisks: tr(
     'The files give no amount of data or no disks. Set workload.data and the disks in the plan file.',
   ),
