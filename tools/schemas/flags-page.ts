@@ -8,12 +8,12 @@ import { flagSyntax } from '../../server/src/cli/help';
 const introduction = [
   '`regionwise help COMMAND` also prints examples and exit codes, and `regionwise --version` prints the version.',
   'Each section lists the flags that only its command has. The others are under [Shared flags](#shared-flags).',
-  'The [page of each command](../README.md#commands) explains its answer.',
+  'The [page of each job](../README.md#jobs) says how to use its commands.',
   '',
   '- The [plan file](plan.md) lies beside a topology, and states its workload, hardware and objectives.',
-  '- [Saved pd-ctl output](collect.md) describes the running cluster.',
+  '- [Saved pd-ctl output](../guide/quarterly-review.md#save-the-state-of-a-running-cluster) describes the running cluster.',
   '- A *domain* is [a part that can fail](../concepts/failure-domains.md), such as `zone=z1`. Its *level* is its kind, such as `zone`.',
-  '- *Today* is the deployed cluster, with which [other options](../concepts/proposals.md) are compared.',
+  '- *Today* is the deployed cluster, with which [other options](../guide/compare.md) are compared.',
 ].join('\n');
 
 /** Returns the Markdown that lists every command. A flag that several commands share appears once. */

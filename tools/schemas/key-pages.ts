@@ -38,7 +38,7 @@ export function scenarioKeysPage(): string {
   const example = 'events: [{ at: 0 s, fail: zone=z3 }]';
   const about =
     'A [scenario](scenarios.md) is a file with failures and operations to simulate, and with the results that you expect. ' +
-    'Some keys refer to the cluster’s [plan file](plan.md), which has its workload, or to [saved pd-ctl output](collect.md).';
+    'Some keys refer to the cluster’s [plan file](plan.md), which has its workload, or to [saved pd-ctl output](../guide/quarterly-review.md#save-the-state-of-a-running-cluster).';
   return keysPage('Keys of a scenario', example, about, scenarioTree);
 }
 
