@@ -5,9 +5,9 @@ import { documentedRules } from '#core/rules/documented';
 import { rulePageOf } from '#server/rule-pages/page-of';
 
 const introduction = {
-  en: '# Rules\n\n`regionwise explain CODE` prints the whole page of a rule, with examples, fixes and sources.\n\nSome rules need more than a topology. The *plan* is [the file](../reference/plan.md) `*.plan.yaml` beside it, with the workload, the hardware and your objectives. A *dump* is [saved output of pd-ctl](../reference/collect.md).',
+  en: '# Rules\n\n`regionwise explain CODE` prints the whole page of a rule, with examples, fixes and sources.\n\nSome rules need more than a topology. The *plan* is [the file](../reference/plan.md) `*.plan.yaml` beside it, with the workload, the hardware and your objectives. A *dump* is [saved output of pd-ctl](../guide/quarterly-review.md#save-the-state-of-a-running-cluster).',
   'zh-cn':
-    '# 规则\n\n运行 `regionwise explain CODE --lang zh-cn` 可查看规则的完整说明，包括示例、修复方法和来源。\n\n有些规则除拓扑外还需要其他文件：拓扑旁记录负载、硬件和目标的[规划文件](../reference/plan.md) `*.plan.yaml`，或[保存下来的 pd-ctl 输出](../reference/collect.md)。',
+    '# 规则\n\n运行 `regionwise explain CODE --lang zh-cn` 可查看规则的完整说明，包括示例、修复方法和来源。\n\n有些规则除拓扑外还需要其他文件：拓扑旁记录负载、硬件和目标的[规划文件](../reference/plan.md) `*.plan.yaml`，或[保存下来的 pd-ctl 输出](../guide/quarterly-review.md#save-the-state-of-a-running-cluster)。',
 } as const;
 
 /** The text of each page, by its path in the repository. */
