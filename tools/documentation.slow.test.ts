@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, posix } from 'node:path';
 import { cached } from '#core/base/collections/maps';
 import { runInThread } from '../server/test/cli/command';
 
@@ -91,18 +91,19 @@ describe('the documentation', () => {
     for (const { text } of own) assert.doesNotMatch(text, /!\[|<img|\]\((?!README\.zh-cn\.md\))/);
   });
 
-  it('has every page of the manual in its index, and every page of a rule in an index of rules', () => {
-    const indexes = ['docs/README.md', 'docs/rules/en.md', 'docs/rules/zh-cn.md'];
-    const listed = new Set(
+  it('lists every page in the index for its readers: users, contributors, or those who look up a rule', () => {
+    const linkedFrom = (...indexes: string[]) =>
       indexes.flatMap((index) =>
-        [...readFileSync(index, 'utf8').matchAll(/\]\(([^)]+)\)/g)].map(
-          ([, link]) => `${dirname(index)}/${link}`,
+        [...readFileSync(index, 'utf8').matchAll(/\]\(([^)]+)\)/g)].map(([, link = '']) =>
+          posix.join(posix.dirname(index), link),
         ),
-      ),
-    );
+      );
+    const forUsers = linkedFrom('docs/README.md', 'docs/rules/en.md', 'docs/rules/zh-cn.md');
+    const forContributors = linkedFrom('CONTRIBUTING.md');
     const missing = pages
       .map(({ path }) => path)
-      .filter((path) => path.startsWith('docs/') && path !== 'docs/README.md' && !listed.has(path));
+      .filter((path) => path.startsWith('docs/') && path !== 'docs/README.md')
+      .filter((path) => !(path.startsWith('docs/internals/') ? forContributors : forUsers).includes(path));
     assert.deepEqual(missing, []);
   });
 });

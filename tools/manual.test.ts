@@ -1,6 +1,6 @@
 /** Checks the form of the manual. The pages of the rules are not part of it. */
 import { strict as assert } from 'node:assert';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { findDocumentedRule } from '#core/rules/documented';
 import { commands } from '../server/src/cli/commands';
 
@@ -9,12 +9,30 @@ const pages = ['docs', 'docs/guide', 'docs/concepts', 'docs/reference', 'docs/in
   .filter((path) => path.endsWith('.md'))
   .map((path) => ({ path, text: readFileSync(path, 'utf8') }));
 
+const jobPages = pages.filter(({ path }) => /^docs\/guide\/(?!install|tutorial|troubleshooting)/.test(path));
+
 describe('the manual', () => {
-  it('has a reference page for each command', () => {
-    const missing = commands
-      .map(({ name }) => `docs/reference/${name === 'lsp' ? 'language-server' : name}.md`)
-      .filter((path) => !existsSync(path));
-    assert.deepEqual(missing, []);
+  it('shows each command on the page of a job, and the language server on its own page', () => {
+    const serverPages = pages.filter(({ path }) => path === 'docs/reference/language-server.md');
+    const isShown = (name: string) =>
+      (name === 'lsp' ? serverPages : jobPages).some(({ text }) =>
+        new RegExp(`regionwise ${name}\\b`).test(text),
+      );
+    assert.deepEqual(
+      commands.map(({ name }) => name).filter((name) => !isShown(name)),
+      [],
+    );
+  });
+
+  it('has at most 45,000 words for users', () => {
+    const words = pages
+      .filter(({ path }) => !path.startsWith('docs/internals/'))
+      .flatMap(({ text }) => text.match(/\S+/g) ?? []);
+    assert.ok(words.length <= 45_000, `It has ${words.length} words.`);
+  });
+
+  it('names no private message of the language server', () => {
+    assert.doesNotMatch(readFileSync('docs/reference/language-server.md', 'utf8'), /regionwise\//);
   });
 
   it('quotes only messages of the product on the page about troubleshooting', () => {
@@ -38,10 +56,18 @@ describe('the manual', () => {
 
   it('opens each reference page with an example, except the tables of measurements', () => {
     const withoutExample = pages
-      .filter(({ path }) => /^docs\/reference\/(?!accuracy|performance)/.test(path))
+      .filter(({ path }) => /^docs\/reference\/(?!accuracy)/.test(path))
       .filter(({ text }) => !/^(<!--.*-->\n)?# .+\n\n```/.test(text))
       .map(({ path }) => path);
     assert.deepEqual(withoutExample, []);
+  });
+
+  it('shows an example on the page of each job, before its first section', () => {
+    const withoutExample = jobPages.filter(({ text }) => !text.split('\n## ')[0]?.includes('```'));
+    assert.deepEqual(
+      withoutExample.map(({ path }) => path),
+      [],
+    );
   });
 
   it('names only rules that exist', () => {
