@@ -7,6 +7,7 @@ import { punctuation } from '../base/messages/punctuation';
 import { printDuration } from '../base/units/print';
 import type { Interval } from '../base/units/quantity';
 import type { ChangedLine, ChangeResult, ChangeStep } from '../model/results/proposal/change-result';
+import { listedRisks } from './summaries/change';
 import type { Summary } from './summary';
 import { codeBlock, commandsMarkdown, summaryMarkdown } from './summary-markdown';
 
@@ -23,7 +24,7 @@ export const changeHeadings = {
   setup: tr('Run this first, in the same shell'),
   undo: tr('Rollback'),
   refused: tr('Refused'),
-  instead: tr('Instead'),
+  instead: tr('To do'),
   risks: tr('Know before you start'),
   assumptions: tr('Assumptions'),
 };
@@ -108,7 +109,7 @@ export function changeDocument(
       escapeMarkdown(reason),
       labelled(heading('instead'), instead),
     ]),
-    ...listSection(heading('risks'), [...(result.warnings ?? []), ...result.risks]),
+    ...listSection(heading('risks'), [...(result.warnings ?? []), ...listedRisks(result)]),
     ...(result.setup.length === 0 ? [] : [`## ${heading('setup')}`, codeBlock(result.setup)]),
     ...result.steps.flatMap(markdownOfStep),
     ...listSection(heading('assumptions'), result.assumptions),

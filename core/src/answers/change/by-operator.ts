@@ -27,12 +27,14 @@ const refusals = {
   volumes: {
     reason: problemAsReason,
     instead: tr(
-      'Keep the volumes and their order; only grow them or append at the end. Smaller ones need a new group of Pods.',
+      'Keep the volumes of {subject} and their order. You can only grow them, or append new ones at the end. Smaller volumes need a new group of Pods.',
     ),
   },
   manifest: {
     reason: problemAsReason,
-    instead: tr('Keep it as it is. Only a new group of Pods or a new cluster can have the new value.'),
+    instead: tr(
+      'Keep the old value in {subject}. Only a new group of Pods or a new cluster can have the new value.',
+    ),
   },
   resizing: {
     reason: tr('The volumes of {subject} are being resized, and a scale-in would stop that.'),

@@ -7,6 +7,7 @@ import { roleName } from '../../base/facts/roles';
 import { message, type Template, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import type { Description } from '../../model/description/describe';
+import { refusalTrouble } from '../conditions/full-disks';
 import { ordersOf } from '../size/verdict/accepted-orders';
 import { limitingSettingsOf } from '../size/verdict/limiting-settings';
 import { throttleNotes } from '../size/verdict/throttle-notes';
@@ -15,7 +16,7 @@ import type { Runbook } from './runbook';
 
 const afterChange = tr('After the change: {why}');
 
-const objectiveMissed = tr('The objective survive: {level} would not hold. {why}');
+const objectiveMissed = tr('The cluster would miss the objective `survive: {level}` of its plan file. {why}');
 
 const unknownCores = tr(
   'The CPU use of {role} was measured on an unknown number of cores, so it is unknown whether {cores} cores are enough.',
@@ -29,15 +30,17 @@ const moreNodes = tr('Keep more nodes or cores, or add larger nodes first.');
 
 const otherLimit = tr('{throttle} Choose another value.');
 
-const otherObjective = tr('Leave this part of the change out, or change the objective.');
+const otherObjective = tr(
+  'Leave out the part of the change that causes this, or change the objective in the plan file.',
+);
 
 /** The alternatives to suggest, keyed by the resource that runs short or else by the condition. */
 const alternatives: Readonly<Record<string, Template>> = {
   'disk-space': moreSpaceAdvice,
   connections: tr('Keep more TiDB servers, or allow each more connections.'),
   memory: tr('Keep the caches smaller, or give the nodes more memory first.'),
-  quorums: tr('Keep or add stores, so that no {level} has half of the replicas of a Region.'),
-  pd: tr('Keep or add PD members, so that no {level} has half of them.'),
+  quorums: tr('Keep or add stores, so that each {level} has fewer than half of the replicas of a Region.'),
+  pd: tr('Keep or add PD members, so that each {level} has fewer than half of them.'),
   tidb: tr('Keep or add a TiDB server in another {level}.'),
   tiproxy: tr('Keep or add a TiProxy in another {level}.'),
 };
@@ -73,7 +76,9 @@ export function* judgingEnd(runbook: Runbook): Steps<void> {
   const oldThrottles = limitsOf(today.described).map(({ args }) => JSON.stringify(args));
   const throttle = limitsOf(end).find(({ args }) => !oldThrottles.includes(JSON.stringify(args)));
   for (const { what, level, resource, why } of onePerCondition(reported)) {
-    const usual = alternatives[resource ?? what] ?? (resource === undefined ? otherObjective : moreNodes);
+    // With all nodes up, full disks can cost Regions their quorum. Other places for the replicas would not help.
+    const cause = what === 'quorums' && level === undefined && refusalTrouble(end) ? 'disk-space' : what;
+    const usual = alternatives[resource ?? cause] ?? (resource === undefined ? otherObjective : moreNodes);
     const instead = throttle && resource !== undefined ? otherLimit : usual;
     const args = {
       why,

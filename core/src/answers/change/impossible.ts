@@ -33,7 +33,7 @@ const refusals = {
   },
   pdMode: {
     reason: tr(
-      'A change of pd_mode is an outage: there are no timestamps from PD’s restart until their new source is up.',
+      'A change of pd_mode causes an outage. Once PD restarts, TiDB gets no timestamps until their new source is up.',
     ),
     instead: tr(
       'Do it by hand in a maintenance window: reload only PD, and scale the TSO nodes at once. Restart nothing else meanwhile.',
@@ -63,7 +63,7 @@ const refusals = {
   },
   tooFewDomains: {
     reason: tr(
-      'isolation-level {subject} allows one replica in each {subject}, and only {count} would be left for {replicas} replicas.',
+      'isolation-level {subject} allows one replica in each {subject}. So {replicas} replicas need {replicas} values of that label, and only {count} would be left.',
     ),
     instead: tr('Keep or add stores in another {subject}, or choose a finer isolation-level.'),
   },

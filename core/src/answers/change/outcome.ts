@@ -2,7 +2,7 @@
 
 import { localized, type Message, message, render, tr, withoutRepeats } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
-import { asClause } from '../../base/messages/punctuation';
+import { asClause, paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { isTiKV } from '../../input/cluster/cluster';
 import { knowsFill } from '../../model/disks/account/known-fill';
@@ -39,13 +39,16 @@ const messages = {
   deletes: tr('Step {n} deletes data of {owners}'),
   severalDelete: tr('Steps {n} delete data of {owners}'),
   final: tr('Step {n} has no rollback'),
-  noted: tr('Note the old values before step {n}, because its rollback needs them'),
+  unsafeToUndo: tr('Step {n} has no rollback, because undoing it would be unsafe'),
+  noted: tr(
+    'Note the old value of {names} before step {n}, because the rollback needs it and no file has it',
+  ),
   risk: tr('The change has a risk, which you should read before you start'),
   risks: tr('The change has {count} risks, which you should read before you start'),
-  unclassified: tr('It is unknown whether {keys} can change like this'),
-  room: tr('It works only if the data fits, and the disk usage is unknown'),
+  unclassified: tr('It is unknown whether a running cluster can safely change {keys}'),
+  room: tr('The change works only if the data fits on the remaining disks, and the disk usage is unknown'),
   refusing: tr('Before and after the change, {refusal}'),
-  lessRoom: tr('It works only if the data fits in {room}. The room was {before}'),
+  lessRoom: tr('The change works only if the data fits in {room}. Today there is room for {before}'),
   noGain: tr('The new TiKV add no room for data'),
   noGainBecause: tr('The change adds no room, because {cause}'),
   sentence: tr('{due}.'),
@@ -97,11 +100,15 @@ export function changeVerdict(
     steps.find(({ isFinal }, index) => isFinal && !drafts[index]?.kind.isCleanUp);
   // The first step whose rollback needs old values that the user must write down beforehand.
   const notedStepIndex = drafts.findIndex((draft) => draft.noted.length > 0);
+  const notedNames = drafts[notedStepIndex]?.noted.map(({ args }) => `${args.name}`);
+  const noWayBack =
+    irreversibleStep?.deletesData === false ? runbook.rollback[irreversibleStep.n - 1] : undefined;
   const rollbackLimit = irreversibleStep?.deletesData
     ? deletionOf(drafts)
     : irreversibleStep
-      ? message(messages.final, { n: irreversibleStep.n })
-      : notedStepIndex >= 0 && message(messages.noted, { n: notedStepIndex + 1 });
+      ? message(noWayBack?.refusal ? messages.unsafeToUndo : messages.final, { n: irreversibleStep.n })
+      : notedNames &&
+        message(messages.noted, { n: notedStepIndex + 1, names: abbreviatedList([...new Set(notedNames)]) });
   // A doubt about the change is a doubt about "no downtime" too.
   const troubleOf = (
     status: Trouble['status'],
@@ -183,7 +190,10 @@ export function changeVerdict(
       part: 'reason',
       rank: 'vital',
       status,
-      text: message(messages.sentence, { due }),
+      text: paragraph([
+        message(messages.sentence, { due }),
+        ...((topic === 'rollback' && noWayBack?.noWayBackReasons.slice(0, 1)) || []),
+      ]),
     }) as const;
   const remarks = conditions
     .flatMap(({ what, trouble: one }) => (one?.reason ? remarkOf(what, one.reason, one.status) : []))
@@ -204,6 +214,17 @@ export function changeVerdict(
       ...ordered,
       ...(remarks.length > 0 ? [] : [allWell]),
       ...ofDeadline,
+      ...(runbook.orderReason
+        ? [
+            {
+              id: 'order-reason',
+              topic: 'step:order',
+              part: 'why',
+              rank: 'vital',
+              text: runbook.orderReason,
+            } as const,
+          ]
+        : []),
       ...commitRemarks(runbook),
     ],
   };

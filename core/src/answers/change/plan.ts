@@ -50,7 +50,7 @@ const messages = {
     'No step sets system variables, but the new files have other values for {names}. Run SET GLOBAL yourself.',
   ),
   timesAreEstimates: tr(
-    'Queries do not slow the moves and restarts in the simulation. The ranges, and the minutes for running commands, are estimates.',
+    'The simulation assumes that queries do not slow down data moves and restarts. The time ranges, and the minutes for running commands, are estimates.',
   ),
 };
 

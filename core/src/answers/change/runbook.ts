@@ -149,6 +149,8 @@ export class Runbook {
   readonly states: ClusterState[] = [];
   /** The rollback of each step. It is set once the steps are known to lead to the wanted cluster. */
   rollback: readonly StepRollback[] = [];
+  /** Says why a step comes later than usual, if the memory of a machine requires that. */
+  orderReason: Message | undefined;
   /** True if a step has made PD start moving copies and has left the waiting to a later step. */
   hasPendingMoves = false;
   /** The descriptions for the simulation: `start` has today's nodes, and `described` has the wanted nodes too. */

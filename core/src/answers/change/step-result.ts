@@ -30,7 +30,7 @@ const templates = {
   tiflash: tr('While a TiFlash node restarts, its tables have one TiFlash replica fewer.'),
   leaders: tr('{share} of the leaders move.'),
   bytes: tr('{bytes} are copied.'),
-  fill: tr('The fullest TiKV disk ends at {share}.'),
+  fill: tr('Afterwards, the fullest TiKV disk is {share} full.'),
 };
 
 /**

@@ -5,7 +5,7 @@
 
 import { assumedDataNote } from '../../answers/conditions/assumed-data';
 import { formatIn, type Language, message, render, tr, trAs, translate } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
+import { paragraph, punctuation } from '../../base/messages/punctuation';
 import { printDuration } from '../../base/units/print';
 import {
   type ChangeResult,
@@ -37,11 +37,15 @@ const messages = {
   onlySpace: tr(
     'This change only adds space, so it is safe during the outage.<cli> If nodes stay down after it, run `regionwise why`.</cli>',
   ),
+  redeployed: tr('~ {subject}  (removed, and then added again)'),
+  onlyRisk: tr('The change has a risk. {risk}'),
   more: tr('{sign} {count} more'),
 };
 
 /** The maximum number of diff lines that are shown for each sign. The JSON has all of them. */
 const maxLinesPerSign = 10;
+
+const onlyRiskId = 'only-risk';
 
 /** Each sign of the diff borrows the colour of a status. */
 const colourBySign = { '+': 'ok', '-': 'failed', '~': 'warning' } as const;
@@ -49,8 +53,18 @@ const colourBySign = { '+': 'ok', '-': 'failed', '~': 'warning' } as const;
 export function changeSummary(result: ChangeResult, language: Language): Summary {
   const format = formatIn(language);
   const { outcome, from, to, diff, steps } = result;
+  const subjectsOf = (sign: DiffLine['sign']) =>
+    diff.flatMap((line) => (line.sign === sign ? line.subject : []));
+  // A node that leaves and joins again has one line instead of two.
+  const removed = new Set(subjectsOf('-'));
+  const redeployed = new Set(subjectsOf('+').filter((subject) => removed.has(subject)));
   const lines = (['+', '-', '~'] as const).flatMap((sign) => {
-    const linesOfSign = diff.filter((line) => line.sign === sign).map((line) => lineText(line, language));
+    const linesOfSign = [
+      ...diff
+        .filter((line) => line.sign === sign && !redeployed.has(line.subject))
+        .map((line) => lineText(line, language)),
+      ...(sign === '~' ? [...redeployed].map((subject) => format(messages.redeployed, { subject })) : []),
+    ];
     // If there are too many lines, the last one that fits is replaced by a count of the omitted lines.
     const omittedCount = linesOfSign.length - maxLinesPerSign + 1;
     const shownLines =
@@ -84,6 +98,22 @@ export function changeSummary(result: ChangeResult, language: Language): Summary
   };
 }
 
+/** Returns the risks that the reason below the headline does not state. */
+export function listedRisks(result: ChangeResult): ChangeResult['risks'] {
+  return changeStatements(result).some(({ id }) => id === onlyRiskId) ? [] : result.risks;
+}
+
+/** Returns what to do about each refusal, for the terminal. The reason of the first stands below the headline. */
+export function refusalActions({ refused }: ChangeResult): Statement[] {
+  return refused.map(({ reason, instead }, index) => ({
+    id: 'instead',
+    topic: `order:${index}`,
+    part: 'todo',
+    rank: 'vital',
+    text: index === 0 ? instead : paragraph([reason, instead]),
+  }));
+}
+
 /** The command has no `--all`, so every statement is vital. The risks and the refusals have lists of their own. */
 function changeStatements(result: ChangeResult): Statement[] {
   const { outcome, ok, now, steps } = result;
@@ -97,7 +127,14 @@ function changeStatements(result: ChangeResult): Statement[] {
     remarks.some(({ topic, status }) => status && topic === outcome.decidedBy);
   // Only steps that add space are planned during an outage.
   const addsSpace = now !== undefined && steps.length > 0;
-  const reasons = isOwn ? remarks.slice(0, 2) : [];
+  // The reason states an only risk in full.
+  const risk = steps.length > 0 && result.risks.length === 1 ? result.risks[0] : undefined;
+  const reasons = (isOwn ? remarks.slice(0, 2) : []).map(
+    (one): Statement =>
+      one.topic === 'risks' && risk
+        ? { ...one, id: onlyRiskId, text: message(messages.onlyRisk, { risk }) }
+        : one,
+  );
   const rest = remarks.slice(reasons.length);
   const others = rest.filter(({ status, topic }) => status && topic !== 'risks');
   const statements: Statement[] = [

@@ -164,7 +164,13 @@ const onTiup: readonly Row[] = [
   ['full disks, and another store', full, { zones: [3, 2, 2] }, 'warning', /adds no room.*Add 1 TiKV/],
   ['full disks, and three more stores', full, { zones: [3, 3, 3] }, 'ok', /no downtime/],
   ['full disks, and a store fewer', full, { zones: [2, 2, 1] }, 'failed', /disk space/],
-  ['a zone goes', { isolation: false }, { zones: [3, 3] }, 'failed', /no zone has half of the replicas/],
+  [
+    'a zone goes',
+    { isolation: false },
+    { zones: [3, 3] },
+    'failed',
+    /each zone has fewer than half of the replicas/,
+  ],
   [
     'the objective is still missed',
     { isolation: false, zones: [2, 2] },

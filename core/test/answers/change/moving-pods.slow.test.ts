@@ -98,7 +98,7 @@ describe('Pods with a new scheduling', () => {
       assert.ok(steps.every(({ effect }) => effect.unavailable === 0 && !effect.stopsService));
       assert.doesNotMatch(
         `${risks} ${steps.map(({ undo }) => undo)}`,
-        /no order that avoids|no safe rollback/,
+        /no order of the steps that avoids|no safe rollback/,
       );
     });
 
@@ -114,7 +114,7 @@ describe('Pods with a new scheduling', () => {
         tidbCluster({ storageClassName: 'gp3', pod: inZones('bcd'), tikv: to }),
       );
       assert.deepEqual(refused, []);
-      assert.doesNotMatch(`${risks}`, /no order that avoids/);
+      assert.doesNotMatch(`${risks}`, /no order of the steps that avoids/);
       assert.deepEqual(
         steps.flatMap(({ title }) => /^Add \d+ \w+/.exec(title)?.[0] ?? []),
         [`Add ${to} interim`, `Add ${to} final`],

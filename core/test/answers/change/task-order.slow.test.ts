@@ -127,13 +127,22 @@ describe('the order of a change', () => {
       );
     });
 
+  it('says why the cache grows last, and needs no reason for the usual order', () => {
+    const [two, one] = [shared(2, '14GiB'), shared(1, '28GiB')];
+    assert.match(
+      render(runbookOf(two, one).orderReason ?? '', 'en'),
+      /If step 5 came earlier, the block caches could take 88 % /,
+    );
+    assert.equal(runbookOf(one, two).orderReason, undefined);
+  });
+
   it('reports a problem that no order avoids as a risk, with its duration', () => {
     const wanted = withNewPd(base.replace('10.0.2.1', '10.0.2.5'));
     const files = { today: inputFiles(zoneObjective(base)), wanted: inputFiles(wanted) };
     const answer = change(files, { language: 'en' });
     assert.match(
       answer.ok ? answer.result.risks.join('\n') : '',
-      /^From step 1 until step 2 ends, for about \d+ min: Not safe: if z2 fails, PD has no majority/,
+      /^From step 1 until step 2 ends, for about \d+ min, the cluster has this problem\. .*f z2 fails, PD has no majority/,
     );
   });
 });

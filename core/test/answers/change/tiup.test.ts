@@ -31,7 +31,7 @@ table('a change of servers', [
     'PD’s microservices',
     base,
     `global: { pd_mode: ms }\n${adding('tso_servers', 'host: 10.0.7.1')}`,
-    ['refused: A change of pd_mode is an outage'],
+    ['refused: A change of pd_mode causes an outage'],
   ],
   [
     'TiCDC replaces Binlog before the upgrade',

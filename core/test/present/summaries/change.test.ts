@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { change } from '#core/index';
-import { changeSummary } from '#core/present/summaries/change';
+import { changeSummary, listedRisks, refusalActions } from '#core/present/summaries/change';
 import { zoned } from '../../cluster-of';
 
 const plan = {
@@ -68,7 +68,20 @@ describe('the overview of a change', () => {
       /./,
       ['~ tikv security.encryption.master-key.key-id'],
     ],
-    ['an upgrade', at('v7.5.0'), at('v8.5.0'), /Step 1 has no rollback|risk/, ['~ version  v7.5.0 → v8.5.0']],
+    [
+      'an upgrade',
+      at('v7.5.0'),
+      at('v8.5.0'),
+      /Step 1 has no rollback\. TiDB has no downgrade/,
+      ['~ version  v7.5.0 → v8.5.0'],
+    ],
+    [
+      'a store gets another disk',
+      zoned(3, 2),
+      zoned(3, 2).replace('host: 10.0.1.2', 'host: 10.0.1.2\n    data_dir: /new'),
+      /./,
+      ['~ tikv 10.0.1.2:20160  (removed, and then added again)'],
+    ],
     ['nothing changes', zoned(3, 2), zoned(3, 2), /^There is nothing to do\./, []],
   ];
   for (const [name, today, wanted, headline, lines] of rows) {
@@ -87,4 +100,29 @@ describe('the overview of a change', () => {
       );
     });
   }
+});
+
+describe('the risks and the refusals of a change', () => {
+  function planned(today: string, wanted: string) {
+    const answer = change(
+      [{ path: 'topology.yaml', text: today }, plan],
+      [{ path: 'topology.yaml', text: wanted }, plan],
+    );
+    assert.ok(answer.ok);
+    return answer.result;
+  }
+
+  it('states an only risk below the headline, and does not list it again', () => {
+    const result = planned(zoned(3, 2), setting('raftstore.pd-store-heartbeat-tick-interval: 60s'));
+    assert.equal(result.outcome.reason, `The change has a risk. ${result.risks.join()}`);
+    assert.deepEqual(listedRisks(result), []);
+  });
+
+  it('has something to do for a refusal', () => {
+    const result = planned(at('v8.5.0'), at('v7.5.0'));
+    assert.deepEqual(
+      refusalActions(result).map(({ part, text }) => [part, text]),
+      [['todo', result.refused[0]?.instead]],
+    );
+  });
 });

@@ -15,11 +15,11 @@ import type { Phase, RefusalKind } from '../runbook';
 import { keysByHazard } from './hazards';
 
 const newCluster = tr(
-  'Keep it as it is, or create a new cluster with it and bring the data over by export and import (Dumpling, TiDB Lightning).',
+  'Keep {subject} as it is. Or create a new cluster with the new value, and bring the data over by export and import (Dumpling, TiDB Lightning).',
 );
 
 const newNodes = tr(
-  'Keep it as it is. To change it, scale out new nodes with the new value, then scale in the old ones.',
+  'Keep {subject} as it is. To change it, scale out new nodes with the new value, then scale in the old ones.',
 );
 
 /** What to do instead, for each reason why a value can never change. */

@@ -12,7 +12,9 @@ import { type SettingChange, valueInForce } from '../../../model/difference/sett
 import type { RefusalKind, Runbook } from '../runbook';
 
 const aboveMaximum: RefusalKind = {
-  reason: tr('TiKV keeps its {max} of {running}, and refuses a {subject} of {wanted} above that.'),
+  reason: tr(
+    'TiKV refuses a {subject} of {wanted}, because that is above its {max}, which stays at {running}.',
+  ),
   instead: tr('Set all four limits together: {settings}.'),
 };
 

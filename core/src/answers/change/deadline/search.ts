@@ -27,7 +27,9 @@ const moreTime = tr('Allow more time<cli>, with --within {minutes}min</cli>, or 
 
 const refusals = {
   atHighestLimit: {
-    reason: tr('Even at {limit}, the highest store limit for all stores, the time is set by {bottleneck}.'),
+    reason: tr(
+      'Even with the highest store limit, {limit} replicas a minute, the speed is limited by {bottleneck}.',
+    ),
     instead: moreTime,
   },
   atAnyLimit: {

@@ -27,7 +27,7 @@ const messages = {
   stays: tr('The room for data stays at {room}.'),
   repair: tr('With the new TiKV, PD can rebuild a lost store. That leaves room for {room}.'),
   orMore: tr(
-    'With the new TiKV, the cluster has room for {most} instead of {before}, or for {room} with automatic repair.',
+    'With the new TiKV, the cluster has room for {most} instead of {before}. To leave space for the automatic repair of a lost store, stay below {room}.',
   ),
   assumedDisks: tr('{room} (assumed disks)'),
   qps: tr('With the new {role}, the cluster can serve about {qps} QPS instead of {before}.'),

@@ -12,7 +12,7 @@ import type { TemporaryFlaw } from './flaw';
 import type { StateJudge } from './state';
 
 const temporaryRisk = tr(
-  'From step {from} until step {to} ends, for about {time}: {why} Regionwise found no order that avoids this.',
+  'From step {from} until step {to} ends, for about {time}, the cluster has this problem. {why} Regionwise found no order of the steps that avoids it.',
 );
 
 export const noSafeOrder: RefusalKind = {

@@ -1,8 +1,9 @@
 /** Searches for a sequence of the steps of a change in which no intermediate state has a flaw. */
 
-import { wordingKey } from '../../../base/messages/message';
+import { message, tr, wordingKey } from '../../../base/messages/message';
 import type { Steps } from '../../../base/steps';
-import type { Phase, Runbook } from '../runbook';
+import type { ClusterState } from '../../actions/action';
+import type { Phase, Runbook, WrittenStep } from '../runbook';
 import { type Flaw, harms } from './flaw';
 import { untimelyRestarts } from './restarts';
 import type { StateJudge } from './state';
@@ -34,6 +35,10 @@ interface BlockedTask {
  */
 const maxBacktracks = 32;
 
+const cachesDecide = tr(
+  'Keep this order. If step {n} came earlier, the block caches could take {share} % of a machine’s memory.',
+);
+
 /**
  * Writes the steps of the tasks in the given order if that is safe, and otherwise searches for a safe order. A failed
  * search is repeated after one of two concessions:
@@ -57,6 +62,14 @@ export function* writingInOrder(
   let pending = tasks.filter((task) => !emptyTasks.includes(task));
   const hasChoice = pending.length > 1 || pending[0]?.parts !== undefined;
   if (!hasChoice || obstaclesSince(runbook, judge, stepCount, refusalCount, true).length === 0) return;
+  const cacheFlawOf = (state: ClusterState) =>
+    judge(state).find(({ key }) => key === 'resources/block-caches');
+  const firstCacheFlaw = () => {
+    const index = runbook.states.slice(0, -1).findIndex(cacheFlawOf);
+    const [step, state] = [runbook.steps[index], runbook.states[index]];
+    return step && state && { index, title: titleOf(step), share: cacheFlawOf(state)?.share };
+  };
+  const avoided = runbook.refusals.length === refusalCount ? firstCacheFlaw() : undefined;
   // The accepted obstacles, each as `task name: obstacle key`.
   const accepted = new Set<string>();
   for (;;) {
@@ -70,6 +83,14 @@ export function* writingInOrder(
     else for (const { key } of mildest.obstacles) accepted.add(`${mildest.task.name}: ${key}`);
   }
   for (const { run } of emptyTasks) run(runbook);
+  if (avoided?.share === undefined || runbook.refusals.length > refusalCount || firstCacheFlaw()) return;
+  const index = runbook.steps.findIndex((step) => titleOf(step) === avoided.title);
+  if (index > avoided.index)
+    runbook.orderReason = message(cachesDecide, { n: index + 1, share: avoided.share });
+}
+
+function titleOf({ kind, args }: WrittenStep): string {
+  return wordingKey(message(kind.title, args));
 }
 
 function worstHarmRank({ obstacles }: BlockedTask): number {

@@ -11,7 +11,7 @@ import type { Runbook } from '../runbook';
 import { crowdedPlace, levelsOfChange, type MidwayLevel } from './places';
 
 const risk = tr(
-  'The cluster survives the loss of {place} before and after the change, but not during step {n}. For up to {time}, that loss would leave PD without a majority and stop the service. Members join and leave one at a time, so PD passes through {members} members with {count} there.',
+  'The cluster survives the loss of {place} before and after the change, but not during step {n}. For up to {time}, that loss would leave PD without a majority and stop the service. Members join and leave one at a time, so {count} of PD’s {members} members are there for a while.',
 );
 
 /**

@@ -21,12 +21,12 @@ const messages = {
   ),
   anyPlace: tr('one {level:term}'),
   cause: tr(
-    'PD changes one replica at a time, so Regions pass through {voters} voters with {count} in one {level:term}.',
+    'PD changes one replica at a time, so for a while Regions have {voters} voters with {count} in one {level:term}.',
   ),
   step: tr('step {from}'),
   steps: tr('steps {from} to {to}'),
   addLearners: tr(
-    'To cut that to minutes, first add the new replicas as learners, with a placement rule or policy. Once they have their data, raise the number of voters, and only then drop the learners.',
+    'To cut that time to minutes, first add the new replicas as learners, with a placement rule or policy. Once they have their data, raise the number of voters, and only then drop the learners.',
   ),
   demote: tr(
     'To cut that to minutes, ask for the surplus replicas as learners, with a placement rule or policy. Lower the number of voters right after that, and drop the learners last.',

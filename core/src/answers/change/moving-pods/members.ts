@@ -21,7 +21,7 @@ const pendingStep: StepKind = {
   ],
   waitFor: tr('The Pod is ready on a new Node, and PD lists it as a healthy member.'),
   ifSkipped: tr('The Pod waits for the Node of its volume, and PD runs with one member fewer.'),
-  undo: tr('None: plan a new change that leads to the old manifests.'),
+  undo: tr('This cannot be undone directly. To go back, plan a new change that leads to the old manifests.'),
   effect: tr('PD has one member fewer meanwhile.'),
   isFinal: true,
   minutes: 5,

@@ -30,7 +30,7 @@ const risks = {
     'Volumes do not move with their Pods. A Pod of {subject} stays Pending if the new {key} rules out the Node or zone of its volume.',
   ),
   scheduling: tr(
-    '{key} decides on which Nodes the Pods of {subject} may run, and no file shows the Nodes. A restarted Pod may stay Pending, or land beside other Pods. Compare it with the labels and taints of the Nodes first.',
+    '{key} decides on which Nodes the Pods of {subject} may run, and no file shows the Nodes. A restarted Pod may stay Pending, or land beside other Pods. Compare the new value with the labels and taints of the Nodes first.',
   ),
 };
 

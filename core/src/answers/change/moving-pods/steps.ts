@@ -47,7 +47,7 @@ const scheduleStep: StepKind = {
   before: [allHealthy],
   waitFor: tr('The change is saved.'),
   ifSkipped: tr('New Pods would start on the old Nodes again.'),
-  undo: tr('None: plan a new change that leads to the old manifests.'),
+  undo: tr('This cannot be undone directly. To go back, plan a new change that leads to the old manifests.'),
   isFinal: true,
   minutes: 2,
 };

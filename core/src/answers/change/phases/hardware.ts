@@ -51,7 +51,7 @@ const growDisksStep: StepKind = {
   ],
   waitFor: tr('Each file system has the new size. A store reports it to PD without a restart.'),
   ifSkipped: tr('The disks stay small, and later steps may run out of space.'),
-  undo: tr('None: a volume cannot shrink.'),
+  undo: tr('A volume cannot shrink back to its old size.'),
   isFinal: true,
   bottleneck: tr('the storage provider'),
   minutes: 15,

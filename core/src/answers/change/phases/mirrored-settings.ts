@@ -18,7 +18,7 @@ const besideRulesStep: StepKind = {
   ...setInPdStep,
   before: [
     tr(
-      'PD takes this only while the rule pd/default equals its settings. The commands save such a rule, override it so that no data moves, and restore the rules. If one fails, run them all again.',
+      'PD accepts these settings only while the rule pd/default matches its current ones. So the commands save a matching rule, override it so that no data moves, and restore the rules at the end. If one command fails, run them all again.',
     ),
   ],
   minutes: 2,

@@ -30,7 +30,7 @@ const resetStep: StepKind = {
 };
 
 const unknownPlace = tr(
-  'The location of {names} is not certain, so this change plan sets no priority there. Run `pd-ctl member leader_priority NAME {priority}` for each member near the leaders of TiKV, and give the others 0.',
+  'PD’s leader should be near the leaders of TiKV, but the location of {names} is not certain, so no step sets a priority there. Run `pd-ctl member leader_priority NAME {priority}` for each PD member near those leaders, and give the others 0.',
 );
 
 /** Returns true if members leave PD and join again. PD keeps a priority by the member's id, so they lose theirs. */

@@ -9,10 +9,10 @@ import type { Runbook } from '../runbook';
 
 const messages = {
   v1: tr(
-    'The Pods that stay are even over the zones. The files do not show that, so the command checks it first. If it stops, save the output of `kubectl get pods -o wide` and `kubectl get nodes --show-labels` in a folder, and plan again with --state.',
+    'The Pods that stay are spread evenly over the zones. The files do not show that, so the command checks it first. If the check fails, save the output of `kubectl get pods -o wide` and `kubectl get nodes --show-labels` in a folder, and plan again with --state.',
   ),
   v2: tr(
-    'The Pods are even over the zones, which the command checks first. Repeat that check afterwards, because without `schedulePolicies` TiDB Operator removes Pods of any zone.',
+    'The Pods are spread evenly over the zones, which the command checks first. Repeat that check afterwards, because without `schedulePolicies` TiDB Operator removes Pods of any zone.',
   ),
 };
 

@@ -47,7 +47,7 @@ const deleteLabelsStep: StepKind = {
   before: [],
   waitFor: tr('pd-ctl store shows only the new labels.'),
   ifSkipped: tr(
-    'PD keeps them. They still match rules, and with strictly-match-label no such store can start again.',
+    'PD keeps the old labels. They still match placement rules, and with strictly-match-label a store that has one cannot start again.',
   ),
   undo: tr('Set the labels again.'),
   minutes: 1,

@@ -54,7 +54,7 @@ const removeStoresStep: StepKind = {
   before: [allHealthy, tr('No other store is Offline.')],
   waitFor: tr('The state of {names} is Tombstone. Switch nothing off before that.'),
   undo: tr(
-    'While a store is Offline, pd-ctl store cancel-delete keeps it. Once it is Tombstone, only a new, empty store can take its place.',
+    'While a store is Offline, pd-ctl store cancel-delete stops its removal. Once it is Tombstone, only a new, empty store can take its place.',
   ),
 };
 
@@ -83,7 +83,7 @@ const cleanUpStep: StepKind = {
 };
 
 const claimsOptional = tr(
-  'Deleting the volume claims is optional, but a later TiFlash does not start on them. With pvReclaimPolicy: Retain, the default, the volumes and their data stay until you delete those that the last command lists.',
+  'Deleting the volume claims is optional, but a later TiFlash cannot start on the old claims. With pvReclaimPolicy: Retain, the default, the volumes and their data stay until you delete the volumes that the last command lists.',
 );
 
 const waveTitle = tr('Remove {nodes} (wave {wave} of {waves})');
@@ -96,14 +96,14 @@ const changefeedsRemoved = tr(
 
 /** The undo for versions before v6.1.0, which lack `pd-ctl store cancel-delete`. */
 const undoByHttp = tr(
-  'While a store is Offline, a POST to PD’s /pd/api/v1/store/ID/state?state=Up keeps it. Once it is Tombstone, only a new, empty store can take its place.',
+  'While a store is Offline, a POST to PD’s /pd/api/v1/store/ID/state?state=Up stops its removal. Once it is Tombstone, only a new, empty store can take its place.',
 );
 
 const newStoresProven = tr(
-  'The new stores serve well. An empty store becomes Tombstone within seconds, and cannot be taken back then.',
+  'The new stores serve well. Check that now: an emptied store becomes Tombstone within seconds of this step, and cannot be taken back.',
 );
 
-const noOtherWave = tr('No other wave is running: a Region can have replicas in both.');
+const noOtherWave = tr('No other wave is running, because a Region can have replicas in two waves.');
 
 /** Adds the steps that remove instances of one role from the cluster. */
 export function addScaleInSteps(runbook: Runbook, instances: readonly Instance[]): void {

@@ -37,7 +37,7 @@ const addStoresStep: StepKind = {
 const addFirstMembersStep: StepKind = {
   ...addServersStep,
   waitFor: tr(
-    'The state of {names} is Up, and TiKV’s pd.update-interval (10 minutes by default) has passed. Until then TiKV may know only the old PD, so keep that running.',
+    'The state of {names} is Up, and TiKV’s pd.update-interval (10 minutes by default) has passed. Until then TiKV may know only the old PD members, so keep them running.',
   ),
   minutes: addServersStep.minutes + 10,
 };
@@ -56,7 +56,7 @@ const sessionCertificateStep: StepKind = {
   undo: tr('None is needed.'),
 };
 
-const noSuccessors = tr('The nodes that leave in a later step have no replacement.');
+const noSuccessors = tr('The nodes that this change removes have no replacement.');
 
 const messages = {
   sharedSettings: tr(

@@ -44,15 +44,15 @@ const onlineStep: StepKind = {
   title: tr('Change {keys} of {role} without a restart'),
   before: [],
   waitFor: tr(
-    'SHOW CONFIG has the new values on every node. A warning means that this version needs a restart for it.',
+    'SHOW CONFIG has the new values on every node. If SET CONFIG gives a warning, this version needs a restart for the setting.',
   ),
   ifSkipped: tr(
-    'The old values stay. Without the edit of the topology, the next reload or upgrade brings them back.',
+    'The old values stay. If you skip only the edit of the topology, the next reload or upgrade brings them back.',
   ),
 };
 
 const undoByRestart = tr(
-  'Write the old configuration, and restart {role} one by one. To avoid that, note the old values with SHOW CONFIG first.',
+  'Write the old configuration, and restart {role} one by one. To roll back without a restart, note the old values with SHOW CONFIG before this step.',
 );
 
 const noRestartStep: StepKind = {

@@ -17,7 +17,7 @@ const lowerReplicasStep: StepKind = {
   title: tr('Lower the TiFlash replicas of the tables'),
   before: [tr('You have noted which tables have how many replicas.')],
   waitFor: tr(
-    'No table in information_schema.tiflash_replica has more than {most}. Lower any other that the query lists.',
+    'No table in information_schema.tiflash_replica has a replica_count above {most}. If the query still lists such a table, lower its replicas too.',
   ),
   ifSkipped: tr('A TiFlash store that leaves stays Offline for ever: its replicas have nowhere to go.'),
   undo: tr('Set the old numbers again. The tables are then replicated anew.'),

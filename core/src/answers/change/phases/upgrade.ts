@@ -25,7 +25,9 @@ const upgradeStep: StepKind = {
   before: [
     tr('You have a full backup (br backup full), and have tried to restore it.'),
     tr('No DDL, backup, restore or import is running (ADMIN SHOW DDL).'),
-    tr('The release notes allow this step for your operating system and SQL.'),
+    tr(
+      'You have checked in the release notes that the new version supports your operating system and your SQL.',
+    ),
     allHealthy,
   ],
   waitFor: tr('All nodes are Up, and information_schema.cluster_info shows the new version.'),
@@ -74,7 +76,9 @@ const messages = {
   noServerVersion: tr(
     'Every TiDB runs with an empty server-version: SELECT VERSION() shows the real version.',
   ),
-  defaults: tr('These defaults of {role} change with the upgrade. Set them before it to keep them: {list}.'),
+  defaults: tr(
+    'The upgrade changes these defaults of {role}: {list}. To keep an old value, set it before the upgrade.',
+  ),
   kept: tr('{role} keeps its old values, although new clusters have other defaults: {list}.'),
 };
 

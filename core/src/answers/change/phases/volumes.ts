@@ -24,7 +24,7 @@ const growVolumesStep: StepKind = {
   before: [tr('The StorageClass has allowVolumeExpansion: true.'), tr('No scale-in or upgrade is running.')],
   waitFor: tr('Every volume claim shows the new capacity, and all Pods are ready.'),
   ifSkipped: tr('The disks stay small, and later steps may run out of space.'),
-  undo: tr('None: a volume cannot shrink.'),
+  undo: tr('A volume cannot shrink back to its old size.'),
   isFinal: true,
   bottleneck: tr('the storage provider'),
   minutes: 15,
@@ -34,9 +34,9 @@ const appendVolumesStep: StepKind = {
   ...growVolumesStep,
   title: tr('Add volumes to {role}'),
   before: [allHealthy, tr('The new volumes are at the end of the list.')],
-  waitFor: tr('The operator has made the StatefulSet anew, and each Pod is ready with all its volumes.'),
+  waitFor: tr('The operator has recreated the StatefulSet, and each Pod is ready with all its volumes.'),
   ifSkipped: tr('With the patch alone the operator fails, and stops working on the whole cluster.'),
-  undo: tr('None once data is on them: a volume cannot be taken out.'),
+  undo: tr('A volume cannot be taken out again once it holds data.'),
 };
 
 const whileDown = {

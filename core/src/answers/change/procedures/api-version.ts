@@ -18,7 +18,7 @@ const messages = {
   undo: tr(
     'Do the same with the old values, but only while TiKV holds only TiDB’s data. After another client’s first write there is no rollback.',
   ),
-  assumed: tr('It is assumed that TiKV holds only TiDB’s data.'),
+  assumed: tr('TiKV is assumed to hold only TiDB’s data, and none from a client of RawKV or TxnKV.'),
 };
 
 /**

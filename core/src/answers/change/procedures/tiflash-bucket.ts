@@ -13,7 +13,7 @@ const messages = {
     'The bucket of {to} exists, the TiFlash nodes may read and write it, and no other cluster uses that root.',
   ),
   unavailable: tr(
-    'TiFlash serves no query until its replicas are built anew in {to}. Meanwhile TiKV takes those queries, and sends all data of the tables again. Give the replicas back also to tables that no step names.',
+    'TiFlash serves no query until its replicas are rebuilt in {to}. Meanwhile TiKV takes those queries, and sends all data of the tables to TiFlash again. At the end, set the TiFlash replicas again for every table that had them, even if no step names it.',
   ),
   onlyComputeNodes: tr(
     'These files have only Compute Nodes. They find data in the new location only once the Write Nodes have moved there.',

@@ -22,7 +22,7 @@ const refusals = {
       '{subject} is down. A restart, a scale-in or fewer replicas could now cost Regions their quorum.',
     ),
     instead: tr(
-      'Bring it back first, or scale it in as a change of its own. Then save the pd-ctl output again.',
+      'Bring {subject} back first, or scale it in as a change of its own. Then save the pd-ctl output again.',
     ),
   },
   deadPd: {
@@ -67,7 +67,7 @@ const refusals = {
   },
   lastStores: {
     reason: tr(
-      'PD refuses to remove TiFlash {subject}. TiKV and TiFlash together must stay at least max-replicas, which is {replicas}, and they would be {remaining}.',
+      'PD refuses to remove TiFlash {subject}. The number of TiKV and TiFlash stores must not fall below max-replicas, which is {replicas}, and only {remaining} would be left.',
     ),
     instead: tr(
       'Set replication.max-replicas to {tikv} in the new file, which is the number of TiKV. Or add TiKV until there are {replicas}.',

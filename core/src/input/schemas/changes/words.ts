@@ -9,7 +9,7 @@ import type { Hazard } from './hazards';
 
 /** The explanation of each reason why a setting can never change. */
 export const immutabilityExplanations: Readonly<Record<ImmutabilityReason, Template>> = {
-  bootstrap: tr('{subject} is read only when a cluster is created. A restart would change nothing.'),
+  bootstrap: tr('{subject} takes effect only when a cluster is created. A restart would change nothing.'),
   format: tr('{subject} decides how data is stored, and cannot change for data that exists.'),
   files: tr('A node’s files depend on {subject}. With another value it does not start, or loses data.'),
   blobs: tr(

@@ -22,7 +22,8 @@ table('a change of the limits on Regions', [
     limits('v7.5.6'),
     limits('v7.5.6', { 'split-size': '256MiB' }),
     [
-      'refused: TiKV keeps its coprocessor.region-max-size of 144MiB',
+      'refused: TiKV refuses',
+      'above its coprocessor.region-max-size, which stays at 144MiB',
       'max-size: 384MiB',
       'max-keys: 3840000',
     ],
@@ -31,13 +32,13 @@ table('a change of the limits on Regions', [
     'the split keys alone are above the default maximum',
     limits('v8.5.1'),
     limits('v8.5.1', { 'split-keys': 4000000 }),
-    ['refused: TiKV keeps its coprocessor.region-max-keys of 3840000'],
+    ['refused: TiKV refuses', 'above its coprocessor.region-max-keys, which stays at 3840000'],
   ],
   [
     'the default comes back above the maximum that was derived from 96 MiB',
     limits('v8.5.1', { 'split-size': '96MiB' }),
     limits('v8.5.1'),
-    ['refused: TiKV keeps its coprocessor.region-max-size of 144MiB'],
+    ['refused: TiKV refuses', 'above its coprocessor.region-max-size, which stays at 144MiB'],
   ],
   [
     'a split size up to the derived maximum needs nothing else',
@@ -83,6 +84,6 @@ table('a change of the limits on Regions', [
     'from v8.5.3, a restart keeps the maximum',
     limits('v8.5.3'),
     limits('v8.5.3', { 'split-size': '512MiB' }, restarting),
-    ['refused: TiKV keeps its coprocessor.region-max-size of 384MiB'],
+    ['refused: TiKV refuses', 'above its coprocessor.region-max-size, which stays at 384MiB'],
   ],
 ]);

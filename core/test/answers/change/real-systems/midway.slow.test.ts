@@ -58,15 +58,20 @@ const rows: readonly (readonly [name: string, today: Files, wanted: Files, says?
     ruled(rule('default', 5)),
     /For about 1.min,.* in one zone\.$/,
   ],
-  ['3 to 5 PD in three zones', withPd([]), withPd(['10.0.1.2', '10.0.2.2']), /zone z1 .* 4 members with 2/],
+  [
+    '3 to 5 PD in three zones',
+    withPd([]),
+    withPd(['10.0.1.2', '10.0.2.2']),
+    /zone z1 .* 2 of PD’s 4 members/,
+  ],
   ['3 to 5 PD in five zones', withPd([], 5), withPd(['10.0.4.1', '10.0.5.1'], 5)],
   [
     '3 to 5 PD in four zones, where the new zone joins first',
     withPd([], 4),
     withPd(['10.0.1.2', '10.0.4.1'], 4),
   ],
-  ['3 to 5 PD on Kubernetes', pods(3), pods(3, 5), /4 members with 2/],
-  ['5 to 3 PD on Kubernetes', pods(3, 5), pods(3), /4 members with 2/],
+  ['3 to 5 PD on Kubernetes', pods(3), pods(3, 5), /2 of PD’s 4 members/],
+  ['5 to 3 PD on Kubernetes', pods(3, 5), pods(3), /2 of PD’s 4 members/],
 ];
 
 describe('a loss that stops the service only in the middle of a step', () => {

@@ -157,6 +157,6 @@ table('the leader priorities of PD', [
     'are a risk if the places are unknown',
     { 'topology.yaml': zones['topology.yaml'] ?? '' },
     { ...led, 'topology.plan.yaml': 'workload: { data: 1 GB }\n' },
-    ['risk: The location of'],
+    ['risk: PD’s leader should be near'],
   ],
 ]);
