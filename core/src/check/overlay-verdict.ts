@@ -26,11 +26,11 @@ const messages = {
     ...tr('The manifests pass, but a patch is not applied: run {tool}'),
     short: tr('A patch is not applied'),
   },
-  mayChange: tr('What is not applied could change any of the figures below.'),
+  mayChange: tr('The part that Regionwise did not apply could change any of the figures below.'),
   render: tr('Render the manifests with `{tool}`, and run Regionwise on the result.'),
   alsoLeftOut: tr('A patch is not applied. To include it, run Regionwise on the output of `{tool}`.'),
   onlyBase: tr('The figures below are those of the base, which is not deployed as it is.'),
-  askOverlay: tr('Ask again for what is deployed: {folders}.'),
+  askOverlay: tr('To see the deployed cluster, run this command on {folders}.'),
 };
 
 /**

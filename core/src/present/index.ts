@@ -29,7 +29,7 @@ export {
   type TitledPart,
   withReason,
 } from './screen';
-export { changeSummary } from './summaries/change';
+export { changeSummary, listedRisks, refusalActions } from './summaries/change';
 export { compareKeyFigures } from './summaries/compare/key-figures';
 export { compareReason } from './summaries/compare/lead';
 export { compareTroubles } from './summaries/compare/statements';

@@ -48,6 +48,8 @@ export interface Statement extends Omit<Remark, 'text'> {
   readonly label?: Wording | undefined;
   /** A few words that qualify a figure. */
   readonly note?: Wording | undefined;
+  /** The figure that stands for this statement on a first screen, such as `Load  not checked`. */
+  readonly row?: { readonly label: Wording; readonly text: Wording } | undefined;
   /** The commands of an action, and what goes with them. */
   readonly step?: Omit<NextStep, 'title'> | undefined;
   /** True for an action that can replace the one before it. It gets no number. */

@@ -110,7 +110,7 @@ describe('a first screen', () => {
           said('b', 'todo', 'detail', { isAlternative: true, standsFor: () => undefined }),
         ],
         'a',
-        'every option and the details',
+        'any other options and the details',
       ],
     ];
   for (const [name, statements, shown, footer] of table)
@@ -178,12 +178,19 @@ describe('the commands of a first screen', () => {
     ['stay as they are if they need nothing', ['tiup list'], ['tiup list']],
     ['call pd-ctl itself', ['pd store 4'], [`${ctl} store 4`]],
     ['have the known values', [`curl $\{PD}/status`], ['curl 10.0.0.1:2379/status']],
-    ['ask for an unknown value', [`kubectl get -n $\{NS} pod`], [setup[2], `kubectl get -n $\{NS} pod`]],
     [
-      'say what an unknown value is',
-      [`tiup cluster start $\{NAME}`],
-      ['# NAME: set it to the name', `tiup cluster start $\{NAME:?}`],
+      'have a placeholder for an unknown value',
+      [`kubectl get -n $\{NS} pod`],
+      ['kubectl get -n <your-ns> pod'],
     ],
+    ['keep the guard of a secret', [`login "$\{NS:?}"`], [`login "$\{NS:?}"`]],
+    [
+      'leave out an obvious answer',
+      ['# Answer y.', 'tiup cluster stop a -R pd'],
+      ['tiup cluster stop a -R pd'],
+    ],
+    ['wait if they need a comment', ['# Answer y.\n# + a: 1', 'tiup cluster stop a -R pd'], undefined],
+    ['wait if they have a condition', ['if true; then tiup list; fi'], undefined],
     ['wait if they need another function', ['pd store delete "$(store_id a)"'], undefined],
     ['wait if PD’s answer decides what runs next', ['pd store 4 && tiup list'], undefined],
     ['wait together if they are long', Array(7).fill('tiup list'), undefined],
@@ -196,14 +203,24 @@ describe('the commands of a first screen', () => {
       );
     });
 
-  it('say only once what an unknown value is', () => {
-    const step = (verb: string) =>
-      said(verb, 'todo', 'main', { step: { setup, commands: [`${verb} $\{NAME}`] } });
+  it('explain a placeholder once, and a dangerous question, in sentences', () => {
+    const step = (text: string, ...commands: string[]) => said(text, 'todo', 'main', { step: { commands } });
+    const steps = [
+      step('Stop.', `tiup cluster stop $\{CLUSTER}`),
+      step('Prune.', '# Answer y.', `tiup cluster prune $\{CLUSTER}`),
+    ];
     assert.deepEqual(
-      composeScreen(summaryWith([step('stop'), step('start')]), 'en', 'first').todo.map(
-        ({ step }) => step?.commands,
-      ),
-      [['# NAME: set it to the name', `stop $\{NAME:?}`], [`start $\{NAME:?}`]],
+      composeScreen(summaryWith(steps), 'en', 'first').todo.map(({ text, step }) => [text, step?.commands]),
+      [
+        [
+          'Stop. Replace <cluster-name> with the name that `tiup cluster list` shows.',
+          ['tiup cluster stop <cluster-name>'],
+        ],
+        [
+          'Prune. TiUP lists the nodes that it will wipe. If they are the right ones, answer y.',
+          ['tiup cluster prune <cluster-name>'],
+        ],
+      ],
     );
   });
 

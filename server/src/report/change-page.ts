@@ -5,7 +5,14 @@
 
 import { type Language, punctuation, type Template, tr, translate } from '#core/base';
 import type { ChangedLine, ChangeResult, ChangeStep } from '#core/model';
-import { changeHeadings, changeSummary, composeScreen, maxLinksPerStep, stepFacts } from '#core/present';
+import {
+  changeHeadings,
+  changeSummary,
+  composeScreen,
+  listedRisks,
+  maxLinksPerStep,
+  stepFacts,
+} from '#core/present';
 import { commandBlocks, setupBlock } from './command';
 import { placeLink } from './links';
 import { html, type Markup, prose } from './markup';
@@ -50,7 +57,7 @@ export function changePage(result: ChangeResult, language: Language, offersUndo 
   const { diff, table } = screen;
   const view = { id: 'change', language };
   const title = `${translate(messages.title, language)} · ${result.from} → ${result.to}`;
-  const risks = [...(result.warnings ?? []), ...result.risks];
+  const risks = [...(result.warnings ?? []), ...listedRisks(result)];
   const refusals = refused.map(
     ({ subject, reason, instead, lines }) =>
       html`<section><h2>${translate(messages.refused, language)} · ${subject}</h2>${changedLineLinks(lines)}<p>${prose(reason)}</p><p><b>${translate(messages.instead, language)}</b>${punctuation(language).colon}${prose(instead)}</p></section>`,

@@ -124,7 +124,7 @@ const cases: readonly Case[] = [
   { args: 'simulate good.yaml --fail zone', code: 2, says: /Say which zone, as in zone=z1/ },
   { args: 'simulate good.yaml --fail rack', code: 2, says: /“rack” is not a kind of failure domain/ },
   { args: 'why good.yaml', code: 0, says: /Nothing in the files blocks PD/ },
-  { args: 'why good.yaml --fail zone=z1', code: 0, says: /lost with zone z1/ },
+  { args: 'why good.yaml --fail zone=z1', code: 0, says: /replicas of zone z1/ },
   { args: 'why good.yaml --region 1*,2', code: 0, says: /For Region \S+ PD makes the operator/ },
   { args: 'why good.yaml --region 1,2+down', code: 1, says: /without a\squorum(?!.*region 0)/s },
   { args: 'why good.yaml --store 1', code: 0, says: /can take peers and leaders/ },

@@ -91,7 +91,7 @@ describe('why on the command line', () => {
     const { out } = why();
     assert.match(
       out,
-      /\n\nTo do\n {2}1 {2}Bring back store 10\.0\.1\.3:20160\. Do not .*\n {5}# CLUSTER: .*\n {5}tiup cluster start \S+ -N 10\.0\.1\.3:20160\n/,
+      /\n\nTo do\n {2}1 {2}Bring back store 10\.0\.1\.3:20160\. Do not .*\n(?: {5}.*\n){1,2} {5}tiup cluster start <cluster-name> -N 10\.0\.1\.3:20160\n/,
     );
     assert.match(out, /\n {2}2 {2}Free or enlarge the disk of 10\.0\.1\.4:20160/);
     assert.match(desk.run(['why', 'other/three.yaml']).out, /To do\n {2}Save the pd-ctl output/);
@@ -121,7 +121,10 @@ describe('why on the command line', () => {
 
   it('answers in Chinese', () => {
     const { out } = why('--lang', 'zh-cn', '--region', '10', '--all');
-    assert.match(out, /PD 找不到可放置规则 pd\/default 副本的 store。.*PD 不会为 Region 10 生成 operator。/s);
+    assert.match(
+      out,
+      /PD 找不到可按规则 pd\/default 存放新副本的 store。.*PD 不会为 Region 10 生成 operator。/s,
+    );
     assert.match(out, /前提假设/);
   });
 

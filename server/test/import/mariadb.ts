@@ -247,7 +247,9 @@ describe('import from a real MariaDB', function () {
         'sizes.tsv': client('mariadb', '--batch', '--execute', 'SELECT * FROM information_schema.tables'),
       });
       const { out } = shell('regionwise import schema.sql sizes.tsv');
-      return /^ +(if mysql .*)$/m.exec(out)?.[1]?.replace('SLEEP(300)', 'SLEEP(11)') ?? assert.fail(out);
+      return (
+        /^ +(mysql .* status\.txt)$/m.exec(out)?.[1]?.replace('SLEEP(300)', 'SLEEP(11)') ?? assert.fail(out)
+      );
     };
 
     it('is measured by the printed command, and leads to a design', () => {
@@ -284,8 +286,8 @@ describe('import from a real MariaDB', function () {
 
     it('keeps the old file if the client fails after the first output', () => {
       const failing = printedCommand().replace('SLEEP(11)', 'no_such_function()');
-      const { out } = shell('echo earlier > status.txt', failing, 'cat status.*');
-      assert.equal(out, 'status.txt is old or missing\nearlier\n');
+      const { out } = shell('echo earlier > status.txt', failing, 'cat status.txt');
+      assert.equal(out, 'earlier\n');
     });
 
     for (const [format, flags] of Object.entries(formats))

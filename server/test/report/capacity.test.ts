@@ -77,7 +77,7 @@ describe('the capacity in the report', () => {
     });
     assert.match(
       textOf(page),
-      /Lower the caches .*? 3 TiKV cannot rebuild a lost store\. .*? Role Have Need Machine’s memory today Disk today TiKV 3 3/,
+      /Shrink TiKV’s caches.*? 3 TiKV cannot rebuild a lost store\. .*? Role Have Need Machine’s memory today Disk today TiKV 3 3/,
     );
   });
 

@@ -8,7 +8,9 @@ import type { Description } from '../../model/description/describe';
 
 const messages = {
   clause: tr('assuming {bytes} on disk, with the disks {fill} full'),
-  note: tr('The time to move data is an estimate, {assuming}. Set workload.sizeOnDisk in the plan file.'),
+  note: tr(
+    'The time to move data is an estimate, {assuming}. To give the real size, set workload.sizeOnDisk in the plan file.',
+  ),
 };
 
 /** Returns a clause such as `assuming 5.4 TB on disk, with the disks 60 % full`, or undefined if the amount of data is known. */

@@ -31,7 +31,7 @@ const messages = {
     tr('To confirm them, set `hosts` in the plan file.'),
   ],
   threeZones: [
-    tr('The Nodes are assumed to be in three zones, here called zone-a, zone-b and zone-c.'),
+    tr('The Kubernetes Nodes are assumed to be in three zones, here called zone-a, zone-b and zone-c.'),
     tr('To name them, set `sites` in the plan file.'),
   ],
   anySite: [
@@ -45,13 +45,16 @@ const messages = {
   ],
   equalDisks: [
     tr('All TiKV disks are assumed to have the same size.'),
-    tr('To state it, set `hardware.tikv.disk`.'),
+    tr('To give their size, set `hardware.tikv.disk` in the plan file.'),
   ],
   room: [
     tr('The TiKV disks are assumed to have room for the data.'),
-    tr('To check that, set `hardware.tikv.disk`.'),
+    tr('To check that, set `hardware.tikv.disk` in the plan file.'),
   ],
-  load: [tr('The remaining {scopes} are assumed to carry the load.'), tr('To check that, set {keys}.')],
+  load: [
+    tr('The remaining {scopes} are assumed to carry the load.'),
+    tr('To check that, set {keys} in the plan file.'),
+  ],
 };
 
 /** The command that shows the states of Pods and their Nodes. */

@@ -27,7 +27,9 @@ const messages = {
     ...tr('The link {one}–{other} is overloaded even without a failure'),
     short: tr('A link is overloaded'),
   },
-  widen: tr('Raise the bandwidth of the link {one}–{other} to {needed}, and then correct `network.links`.'),
+  widen: tr(
+    'Raise the bandwidth of the link {one}–{other} to {needed}, and then update `network.links` in the plan file.',
+  ),
   measure: tr(
     'Measure the peak traffic on the link {one}–{other}, because ours is an estimate. If it is about {traffic}, raise the bandwidth to {needed}.',
   ),

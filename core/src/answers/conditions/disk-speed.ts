@@ -14,7 +14,9 @@ const messages = {
     short: tr('Each TiKV disk needs {speed}'),
   },
   fact: tr('Each TiKV disk needs {speed}.'),
-  note: tr('Each TiKV disk needs {speed}. To check that, set their {keys} in the plan file.'),
+  note: tr(
+    'Each TiKV disk needs {speed}. To check whether your disks are fast enough, set their {keys} in the plan file.',
+  ),
 };
 
 /**

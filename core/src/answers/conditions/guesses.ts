@@ -23,11 +23,11 @@ export { guessOf };
 const advice = {
   cpu: {
     ...tr('Measure {name}’s peak CPU, and set {key}.'),
-    short: tr('Measure its use at the peak.'),
+    short: tr('Measure the CPU use at peak load.'),
   },
   newCpu: {
     ...tr('Before you buy, measure {name}’s CPU in a trial with real traffic.'),
-    short: tr('Measure its use in a trial with real traffic.'),
+    short: tr('Measure the CPU use in a trial with real traffic.'),
   },
   files: tr('Measure the other files on a TiKV disk with `du`, and set {key}.'),
   newFiles: tr('Decide how much of a TiKV disk the other components may take, and set {key}.'),

@@ -15,8 +15,8 @@ import { isClustered } from '../../model/sizing/tables/bytes';
 
 const messages = {
   beyond: tr('One Region of {table} gets {rows} inserts a second but can take only {ceiling}. Use {cure}'),
-  failed: tr('One Region cannot take the inserts into {table}: use {cure}'),
-  unknown: tr('One Region may not take the inserts into {table}: use {cure}'),
+  failed: tr('The inserts into {table} overload one Region. Use {cure}'),
+  unknown: tr('The inserts into {table} may overload one Region. Use {cure}'),
   later: tr('The inserts into {table} outgrow one Region from {when}: use {cure}'),
   cpu: tr('The inserts into {table} use up the CPU of one store: use {cure}'),
   brief: { ...tr('{table} is hot: use {cure}'), short: tr('{table} has a hot Region') },

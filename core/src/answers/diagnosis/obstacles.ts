@@ -33,7 +33,7 @@ const messages = {
   limitZero: tr('PD’s {key} is 0, so {what}.'),
   leaders: tr('no scheduler moves a leader'),
   regions: tr('no scheduler moves a peer'),
-  replicas: tr('its checkers repair nothing'),
+  replicas: tr('PD repairs no Region'),
   down: tr('Store {store} is down. PD replaces its peers where there is room.'),
   disconnected: tr(
     'Store {store} is disconnected. PD places nothing there, and replaces its peers only after max-store-down-time.',
@@ -54,11 +54,11 @@ const messages = {
   ),
   slow: tr('Store {store} is slow (score {score}), so its leaders may be taken away.'),
   slowWithOthers: tr(
-    'Store {store} is slow (score {score}), and so is another. PD evicts leaders only if a single store is slow, so these keep theirs.',
+    'Store {store} is slow (score {score}), and so is another store. PD evicts leaders only if a single store is slow, so the slow stores keep their leaders.',
   ),
   slowEvicted: tr('Store {store} is slow (score {score}), so evict-slow-store takes its leaders away.'),
   wasSlow: tr(
-    'Store {store} was slow, and its slow score is now {score}. Until that has been 1 for a while, evict-slow-store likely keeps leaders away.',
+    'Store {store} was slow, and its slow score is now {score}. PD’s evict-slow-store likely keeps leaders away until the score has been back at 1 for a while.',
   ),
   noStore: tr('No store fits the rule {rule} ({constraints}), so its replicas are never placed.'),
   tooFew: tr('The rule {rule} needs {count} stores ({constraints}), but only {found} of {all} fit.'),

@@ -25,6 +25,7 @@ const places = {
   'pd-unknown': { part: 'assumed', rank: 'vital' },
   unseen: { part: 'reason', rank: 'main' },
   'no-load': { part: 'assumed', rank: 'vital' },
+  look: { part: 'todo', rank: 'main' },
   listed: { part: 'why', rank: 'main' },
 } as const satisfies Record<string, Pick<Remark, 'part' | 'rank' | 'status'>>;
 

@@ -31,7 +31,7 @@ const messages = {
   replacing: tr('the peer on {store} has to be replaced'),
   well: tr('PD leaves Region {region} as it is. The Region fulfils its rules, and no location is better.'),
   helped: tr('For Region {region}, PD makes the operator {operator}{others}.'),
-  others: tr(', or another of {count} equally suitable ones'),
+  others: tr(', which is one of {count} equally suitable ones'),
   blocked: tr('PD makes no operator for Region {region}.'),
 };
 

@@ -42,8 +42,9 @@ const messages = {
   refuses: tr('Store {store} takes no peer, because {why}'),
   noRule: tr('no rule may use it'),
   unknownRules: tr(
-    'Nothing in the state of store {store} keeps peers away. To see whether a placement rule gives it any, run `{command}`.',
+    'Nothing in the state of store {store} keeps peers away, but it gets peers only if a placement rule asks for them.',
   ),
+  showRules: tr('Save the output of `{command}`, and ask again with that file too.'),
   noVoterRule: tr('no rule for voters may use it'),
   noLeaderRule: tr('the rule {rule} has the leaders elsewhere'),
   andLeaders: tr('{text} and leaders.'),
@@ -120,10 +121,13 @@ export function whyStore(
   );
   const [firstObstacle] = generalObstacles;
   const hasNoRefusal = peerRefusals.length === 0 && (!isTikv || leaderRefusals.length === 0);
-  const sentence =
+  const moves =
     mayMatchUnknownRule && hasNoRefusal
-      ? message(messages.unknownRules, { store: why.address, command: factSources.rules })
-      : verdictSentence(explainer, why, isTikv);
+      ? [
+          point('moves', message(messages.unknownRules, { store: why.address })),
+          point('look', message(messages.showRules, { command: factSources.rules })),
+        ]
+      : [point('moves', verdictSentence(explainer, why, isTikv))];
   const isIdleTiflash =
     !isTikv && !rules?.rules.some(isForTiflash) && peerRefusals.every(({ code }) => code === 'no-rule');
   return {
@@ -136,7 +140,7 @@ export function whyStore(
     ],
     // No rule uses a TiFlash until a table asks for a replica, and that blocks nothing.
     ok: (hasNoRefusal || isIdleTiflash) && firstObstacle === undefined,
-    points: [point('moves', sentence), ...obstaclePoints(hasNoRefusal ? firstObstacle : undefined)],
+    points: [...moves, ...obstaclePoints(hasNoRefusal ? firstObstacle : undefined)],
   };
 }
 

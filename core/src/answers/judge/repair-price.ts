@@ -26,13 +26,13 @@ import { lacksRoom, repairStop } from './repair-problem';
 
 const messages = {
   two: tr(
-    'If {lost} stays down, the repair fills the other disks in {place}, and some Regions get two replicas in one {level}. Put the replacement in {place}, not in another {level}.',
+    'If {lost} stays down, the repair fills the other disks in {place}. PD rebuilds the remaining replicas elsewhere, so some Regions get two replicas in one {level}. Put the replacement in {place}.',
   ),
   more: tr(
-    'If {lost} stays down, the repair fills the other disks in {place}, and some Regions get more replicas in one {level}. Put the replacement in {place}, not in another {level}.',
+    'If {lost} stays down, the repair fills the other disks in {place}. PD rebuilds the remaining replicas elsewhere, so some Regions get more replicas in one {level}. Put the replacement in {place}.',
   ),
   elsewhere: tr(
-    'If {lost} stays down, the repair fills the disks in {place}. PD rebuilds the rest elsewhere, so some Regions get more replicas in one {level}.',
+    'If {lost} stays down, the repair fills the disks in {place}. PD rebuilds the remaining replicas elsewhere, so some Regions get more replicas in one {level}.',
   ),
   twoForLackOfStores: tr(
     'If {lost} fails and does not come back, PD rebuilds its replicas in other {level}s, so Regions get two replicas in one {level}.',
@@ -40,7 +40,7 @@ const messages = {
   moreForLackOfStores: tr(
     'If {lost} fails and does not come back, PD rebuilds its replicas in other {level}s, so Regions get {count} replicas in one {level}.',
   ),
-  offline: tr('Losing that {level} too would take those Regions offline.'),
+  offline: tr('Such a Region goes offline if the {level} with those replicas fails too.'),
   replace: tr('Put the replacement in {place}.'),
   store: tr('a store'),
   own: tr('its own {level}'),

@@ -15,9 +15,11 @@ import { scaled } from '../../model/sizing/intervals';
 const messages = {
   range: tr('{mid} ({low} to {high})'),
   stops: tr(
-    'Without S3, TiFlash queries fail at the first file that no cache holds. Transactions go on, and TiKV has all data.',
+    'Without S3, a TiFlash query fails as soon as it needs a file that is not cached. Transactions go on, and TiKV has all data.',
   ),
-  full: tr('An outage of {time} fills a Write Node’s disk with new rows. The node may stop sooner.'),
+  full: tr(
+    'If S3 is down for {time}, new rows fill the disk of a Write Node. That node may stop even before its disk is full.',
+  ),
   noWrites: tr(
     'New rows pile up on the Write Nodes, which may stop. To see how long their disks last, add the writes and the tables with TiFlash replicas to the plan file.',
   ),

@@ -15,7 +15,7 @@ import type { JudgedStop, StopJudge } from './stops';
 /** The frames for a clause: about the stop in question, two waves as one, the planned waves, and no stop at all. */
 const frames = {
   stop: tr('During the stop, {why}.'),
-  joined: tr('Without the machines of both, {why}.'),
+  joined: tr('If both stop together, {why}.'),
   waves: tr('Even in these waves, {why}.'),
   always: tr('Even without a stop, {why}.'),
 };
@@ -34,7 +34,7 @@ const consequences: Partial<Record<ConditionName, Template>> = {
   load: tr('Above {limit}, requests begin to queue.'),
   links: tr('Above {limit}, requests begin to queue.'),
   synchrony: tr(
-    'Some writes wait about a minute, until PD has switched. The DR site then lacks the latest writes until the stores are back.',
+    'Some writes wait about a minute, until PD has switched to asynchronous replication. The DR site then lacks the latest writes until the stores are back.',
   ),
   tiflash: tr('Some data then has no TiFlash node to serve it. Transactions go on.'),
   changefeeds: tr('No TiCDC is left. The changefeeds go on from their checkpoints when one is back.'),
@@ -44,9 +44,9 @@ const consequences: Partial<Record<ConditionName, Template>> = {
 const lowSpace = tr('PD puts no more replicas on such a disk, and the Raft log grows while a store is off.');
 
 const causes = {
-  down: tr('Their replicas on {stores} are down already.'),
-  behind: tr('Their replicas on {stores} have not caught up yet.'),
-  noLabels: tr('PD has no location-labels, so any stores can hold replicas of the same Region.'),
+  down: tr('These Regions also have replicas on {stores}, and those are down already.'),
+  behind: tr('These Regions also have replicas on {stores}, and those have not caught up yet.'),
+  noLabels: tr('PD has no location-labels, so any two stores may hold replicas of the same Region.'),
 };
 
 const cures = {

@@ -9,7 +9,7 @@ import type { Precautions } from './work';
 
 const steps = {
   raise: tr(
-    'Raise max-store-down-time from {from} to {to}, so that PD replaces no store if a wave runs late.',
+    'Raise max-store-down-time from {from} to {to}, so that PD does not replace a stopped store, even if a wave runs late.',
   ),
   pause: tr('Pause TiDB Operator’s failover, so that it does not replace a stopped Pod.'),
   eachWave: tr('In each wave, move the leaders away, stop the nodes, do your work, and start them again.'),
@@ -24,7 +24,7 @@ const steps = {
     'Wait until the stores have caught up and DR auto-sync is in `sync` again. Then let the leaders return.',
   ),
   restore: tr('At the end, set max-store-down-time back to {from}.'),
-  resume: tr('At the end, resume the failover.'),
+  resume: tr('At the end, resume TiDB Operator’s failover.'),
   restoreBoth: tr('At the end, set max-store-down-time back to {from}, and resume the failover.'),
 };
 

@@ -30,24 +30,26 @@ const messages = {
   doubt: tr('That is because {why}.'),
   onlyIf: tr('That is safe only if {condition}.'),
   wavesAreSafe: tr('Stopping them in {count} waves is safe in any case.'),
-  wavesNeedNoCure: tr('The planned waves need not wait for that.'),
+  notYet: tr('Do not stop {names} yet.'),
   locate: tr('Give the zone of each machine under `hosts` in {file}, and ask again.'),
   alsoDoubt: tr('It is unknown whether that is safe, because {why}.'),
-  others: tr('The other machines can stop in {count} waves.'),
-  blocked: tr('These cannot stop even alone: {names}.'),
+  onlyWave: tr('For now, you can stop only the machines in the table.'),
+  onlyWaves: tr('For now, you can stop only the machines in the table, one wave at a time.'),
+  unprovedWaves: tr('The table leaves out the machines that certainly cannot stop.'),
+  blocked: tr('You cannot safely stop any of these, not even alone: {names}.'),
   blockedOne: tr('You cannot safely stop {what} even alone.'),
   cpu: tr('{role}’s CPU use rises from {before} to {at} in the busiest wave.'),
   onlyCpu: tr('{role}’s CPU use rises from {before} to {at} during the stop.'),
-  guessedCpu: tr('By the middle estimate, {role}’s CPU use is {before} now, and {at} during the stop.'),
-  split: tr('Waves {one} and {other} cannot be merged.'),
+  guessedCpu: tr('The best guess is that {role}’s CPU use is {before} now, and {at} during the stop.'),
+  split: tr('Waves {one} and {other} must not stop at the same time.'),
   splitByDoubt: tr('Waves {one} and {other} stay apart, because {why}.'),
   lowerLoad: tr('To lower that load, stop them in {count} waves instead.'),
   askPd: tr(
     'Add the saved output of `pd-ctl store` and `pd-ctl region`<cli>, or ask again with `--pd URL`</cli>. The real Regions then decide.',
   ),
-  down: tr('Already down, and in no wave: {names}.'),
+  down: tr('The waves leave out what is down already: {names}.'),
   onlyPods: tr(
-    'No file shows the Nodes of the Pods. So this answer covers only restarts of these Pods, and no drain of their Nodes.',
+    'No file shows on which Nodes the Pods run. So this answer covers only restarts of Pods, and does not tell whether you can drain a Node.',
   ),
   guessedPods: tr('The Pods in these waves are only assumed to run there.'),
   placeholders: tr('TiDB Operator 2 generates the names of Pods, so the names here are placeholders.'),
@@ -85,7 +87,7 @@ export function maintenanceRemarks(findings: MaintenanceFacts, precautions: Prec
       { id: 'handover', topic: 'leaders', part: 'why' },
       handoverSentence(judge.described, storesOf(waves.flatMap(({ machines }) => machines))),
     ),
-    ...blockedRemarks(findings),
+    ...blockedRemarks(findings, worst),
     ...todo(
       'locate',
       isOpen &&
@@ -126,7 +128,7 @@ export function maintenanceRemarks(findings: MaintenanceFacts, precautions: Prec
 }
 
 function reasonRemarks(findings: MaintenanceFacts, worst: StopTrouble | undefined): Row[] {
-  const { judge, named, waves, doubt } = findings;
+  const { judge, blocked, waves, doubt } = findings;
   const reason = (topic: Remark['topic'], text: Message | false | undefined) =>
     rows({ id: 'reason', topic, part: 'reason', rank: 'vital' }, text);
   if (worst === undefined && doubt) return reason(doubt.what, message(messages.doubt, { why: doubt.why }));
@@ -145,10 +147,7 @@ function reasonRemarks(findings: MaintenanceFacts, worst: StopTrouble | undefine
   if (worst?.breach.status === 'failed')
     return [
       ...reason(worst.breach.what, harmOf(judge, worst.stop, worst.breach)),
-      ...reason(
-        'count',
-        named.length === 0 && waves.length > 0 && message(messages.others, { count: waves.length }),
-      ),
+      ...reason('count', blocked.length > 0 && waves.length > 0 && whatMayStop(findings)),
     ];
   if (waves.length === 0) return [];
   const level = levelOfWaves(waves.map((wave) => domainOfStop(judge, wave)));
@@ -159,6 +158,12 @@ function reasonRemarks(findings: MaintenanceFacts, worst: StopTrouble | undefine
   // The headline has the warning, and a guess has its own sentence.
   const consequence = worst && !worst.breach.guess && consequenceOf(worst.stop, worst.breach);
   return [...(consequence ? reason(worst.breach.what, consequence) : []), ...reason('quorums', safe)];
+}
+
+/** Says what the waves are for, if some machines cannot stop even alone. */
+function whatMayStop({ waves, doubt }: MaintenanceFacts): Message {
+  if (doubt || waves.some(({ status }) => status === 'unknown')) return message(messages.unprovedWaves);
+  return message(waves.length === 1 ? messages.onlyWave : messages.onlyWaves);
 }
 
 /** Returns true if the waves cover all named parts, and need nothing that is unknown. */
@@ -230,7 +235,8 @@ function cpuRemarks({ together, waves }: MaintenanceFacts, worst: StopTrouble | 
 }
 
 /** Names the blocked machines, cause by cause, and says what would change that. */
-function blockedRemarks({ judge, named, blocked, kind, machines, already, waves }: MaintenanceFacts): Row[] {
+function blockedRemarks(findings: MaintenanceFacts, worst: StopTrouble | undefined): Row[] {
+  const { judge, named, blocked, kind, machines, already, waves } = findings;
   const explained = blocked.flatMap((stop) => {
     const [breach] = stop.breaches;
     // A link has one cure for all stops. That is a step of its own, as is the cure of an obstacle.
@@ -247,13 +253,16 @@ function blockedRemarks({ judge, named, blocked, kind, machines, already, waves 
     const names = group.flatMap((one) => one.stop.machines.map(({ name }) => name));
     const args = { what: machinesName(names, kind), names: abbreviatedList(names, 8) };
     const which = message(names.length === 1 ? messages.blockedOne : messages.blocked, args);
-    // Without named parts, the reason has the harm of the first.
-    const harm = index > 0 || named.length > 0 ? [harmOf(judge, stop, breach)] : [];
+    // Without named parts, the reason has the harm of the first. With them, it may have the same words.
+    const own = harmOf(judge, stop, breach);
+    const isSaid =
+      worst !== undefined && wordingKey(own) === wordingKey(harmOf(judge, worst.stop, worst.breach));
+    const harm = index > 0 || (named.length > 0 && !isSaid) ? [own] : [];
     return [
       ...rows(
         { id: 'cure', topic: `step:cure-${index}`, part: 'todo', rank: 'vital' },
-        cure && waves.length > 0 && index === groups.length - 1
-          ? paragraph([cure, message(messages.wavesNeedNoCure)])
+        cure && waves.length > 0
+          ? paragraph([message(messages.notYet, { names: abbreviatedList(names, 3) }), cure])
           : cure,
       ),
       ...rows(

@@ -38,7 +38,7 @@ const messages = {
     'A write makes {pd} round trips to PD’s leader and {tikv} to the Region’s leader. That leader makes {majority} more, to reach a majority of the replicas.',
   ),
   mean: tr(
-    'The application is assumed to use the TiDB of {count} sites, so the headline gives their mean. If it runs in one site, set `workload.zone`.',
+    'The application is assumed to use the TiDB of {count} sites, so its waits are averaged over them. If it runs in one site, set `workload.zone`.',
   ),
   addServers: tr('Add TiDB there, and set `workload.zone` so that `size` counts them.'),
   notServing: tr('No waits are shown, because requests are not served in this state.'),

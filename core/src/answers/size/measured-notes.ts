@@ -29,7 +29,7 @@ const messages = {
     'The data of {store} compresses worse, so its disk reaches the limit first. PD then puts further replicas on the other stores.',
   ),
   unstated: tr(
-    'The measurements are assumed to come from {nodes}. If you measured with more or fewer, set observed.nodes.',
+    'Your measurements are assumed to be from today’s {nodes}. If you added or removed nodes after measuring, set observed.nodes to the earlier count.',
   ),
   shared: tr(
     'The measurements were made on {nodes}, and their load is spread over the present nodes. When you measure again, set observed.nodes to the nodes that run then.',

@@ -64,7 +64,7 @@ const messages = {
   restoreLater: tr('From {when}, a restore takes longer than the plan file allows.'),
   faster: tr('Faster disks would also help.'),
   largerType: tr('A type with a higher limit on its volumes than {type} would also help.'),
-  failures: tr('Fewer would not survive a failure.'),
+  failures: tr('With fewer nodes, the cluster would not survive a failure.'),
   fromFormula: tr('The count comes from a formula in the plan file.'),
   cores: tr('{cores} cores'),
 };

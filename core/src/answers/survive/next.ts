@@ -24,13 +24,13 @@ import { wantedLevelOf } from './outcome';
 import { levelCure } from './reasons/cures';
 
 const messages = {
-  hosts: tr('Add the {level} of {nodes} to the plan file, as labels of their hosts.'),
+  hosts: tr('Add the {level} of {nodes} to the plan file, as labels under `hosts`.'),
   sites: tr('List the zones of the Kubernetes Nodes under `sites` in the plan file.'),
   spread: tr(
     'Spread the TiKV Pods evenly over the zones with `{key}` in the manifest, or save the output of `pd-ctl store` as state/store.json.',
   ),
   idle: tr(
-    'Make the spread over the zones select the TiKV Pods.<cli> `regionwise check` shows why it does not.</cli>',
+    'Change the zone spread constraint to select the TiKV Pods.<cli> `regionwise check` shows what is wrong with it.</cli>',
   ),
   dump: tr(
     'Save the output of `pd-ctl store` as state/store.json beside the manifest. It has the labels of the stores.',

@@ -103,12 +103,12 @@ const states: Readonly<Record<NodeStateName, State>> = {
   'unknown-to-pd': {
     headlines: [tr('PD does not know {role} {nodes}'), tr('PD does not know {count} {role} nodes')],
     meaning: tr(
-      'PD has no store at such an address, so no data moves there. It never joined, or it was removed.',
+      'PD moves no data to a node that it does not know. Such a node either never joined the cluster or was removed.',
     ),
     step: {
       ...restart,
       title: tr(
-        'Unless you scaled in {nodes}, start each node and read its log. It must reach PD, and its data directory must not belong to another cluster.',
+        'Unless you scaled in {nodes}, start each node and read its log. Check that the node can reach PD, and that its data directory does not belong to another cluster.',
       ),
     },
   },
@@ -116,7 +116,7 @@ const states: Readonly<Record<NodeStateName, State>> = {
   'leaving-empty': {
     headlines: leaving,
     meaning: tr(
-      'PD soon turns an empty store into a Tombstone. If it stays Offline, it may have Regions without a leader, which its count misses.',
+      'The store is being removed and is empty, so PD should soon make it a Tombstone. If it stays Offline, it may still hold Regions without a leader, which `region_count` leaves out.',
     ),
     step: {
       title: tr('List the Regions that remain on {nodes}, and ask again with that output too.'),

@@ -20,12 +20,12 @@ import type { Hypothesis } from './hypothesis';
 
 const messages = {
   noPd: tr(
-    'Without {members}, PD has no majority. It gives out no timestamps and makes no operators, however much room there is.',
+    'PD has no majority without the members {members}. It then gives out no timestamps, so transactions stop, and it makes no operators to repair Regions.',
   ),
   perhapsPd: tr('This needs PD, and whether PD keeps its majority is not known, because {why}.'),
   noQuorum: tr('{share} of the Regions have no quorum.'),
   stays: tr('{share} of the Regions keep fewer replicas than they need.'),
-  helped: tr('PD rebuilds all replicas that are lost with {failed}. This affects {share} of the Regions.'),
+  helped: tr('PD rebuilds all replicas of {failed} on other stores. This affects {share} of the Regions.'),
   nothingMore: tr('No Region loses a replica with {failed}, so it adds nothing to PD’s work.'),
   nothing: tr('No Region loses a replica with {failed}, so PD has nothing to repair.'),
 };

@@ -137,7 +137,12 @@ export function againstToday(today: Side, option: Named): AgainstToday & NewFind
         ? [editNote('danger', messages.price, { name: option.name, sentence: asClause(repairPrice) })]
         : []),
       ...(keys.length > 0
-        ? [editNote(workloadKind, messages.workload, { name: option.name, keys: listOf(keys) })]
+        ? [
+            editNote(workloadKind, messages.workload, {
+              name: option.name,
+              keys: listOf(keys.map((key) => `workload.${key}`)),
+            }),
+          ]
         : []),
       ...(hidesDistances ? [distanceNote] : []),
     ],

@@ -5,7 +5,7 @@ import type { ChangeResult } from '../../model/results/proposal/change-result';
 
 /** `change` words these conditions with figures that a comparison has in another measure, or not at all. */
 const ownWords = {
-  room: tr('It works only if the data fits, so check the disk usage first.'),
+  room: tr('Before you start, check the disk usage, because the data may not fit on the disks.'),
   files: tr('The files have problems<cli>, which `regionwise check` lists</cli>.'),
 };
 

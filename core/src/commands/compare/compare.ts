@@ -8,7 +8,7 @@ import { gainRemarks } from '../../answers/change/gain/remarks';
 import { bearingValues, ignoredRemarks } from '../../answers/conditions/ignored';
 import { expectedOf } from '../../answers/size/schedule/expected';
 import { ordersOf } from '../../answers/size/verdict/accepted-orders';
-import { type Language, type Message, render, wordingKey } from '../../base/messages/message';
+import { type Language, type Message, message, render, tr, wordingKey } from '../../base/messages/message';
 import { rendered, type Unrendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { Preview, type Steps } from '../../base/steps';
@@ -40,6 +40,8 @@ import { goalSentence, hasOtherGoal, onlyDemandsOf, underBothGoals, withGoalOf }
 import { type ComparisonDepth, figuresOf, type OptionFigures, unreadFigures } from './option';
 import { optionRemarks } from './remarks';
 import { type ComparedVersion, editedVersion, otherVersion, withEdits } from './versions';
+
+const inDoubt = tr('These figures may be wrong. {reason}');
 
 export interface CompareCommandOptions extends AnswerOptions<CompareResult>, ProspectOptions {
   /** The names of today's cluster and of the other options. The default is the path of each topology. */
@@ -269,7 +271,9 @@ export function* comparingVersions(
   const [reason] = isDoubted ? bearingValues(ignored, comparedConditions).deciding : [];
   const reasons = verdict.remarks.filter(({ id }) => reason === undefined || id !== 'mark');
   const ofIgnored = rendered<readonly Remark[]>(
-    ignoredRemarks(ignored, comparedConditions, reason, false),
+    ignoredRemarks(ignored, comparedConditions, reason, false).map((one) =>
+      one.part === 'reason' ? { ...one, text: message(inDoubt, { reason: one.text }) } : one,
+    ),
     language,
   );
   const demand = today.ok ? describedOf(today.result).demand : undefined;
@@ -283,7 +287,7 @@ export function* comparingVersions(
       outcome: verdict.outcome,
       ...amounts,
       options: compared,
-      statements: [...ofIgnored, ...reasons, ...rendered<readonly Remark[]>(remarks, language)],
+      statements: [...reasons, ...ofIgnored, ...rendered<readonly Remark[]>(remarks, language)],
     },
     today,
     versions,

@@ -2,7 +2,6 @@
 
 import {
   type Language,
-  localized,
   type Message,
   message,
   render,
@@ -21,6 +20,7 @@ import {
   hasEqualTrouble,
   hasKind,
   hasTroubleToday,
+  survivalClause,
   thisChange,
   todaysVerdict,
   troubleKindOf,
@@ -39,12 +39,12 @@ const messages = {
   it: tr('It {difference}.'),
   but: tr('But it {difference}.'),
   also: tr('It also {difference}.'),
-  inVain: tr('No gain was found that makes up for that.'),
+  inVain: tr('The comparison shows no advantage over today’s cluster.'),
   inReturn: tr('In return, it {difference}.'),
   waitAndPrice: tr('It {gain}, but also {difference}.'),
   shared: tr('With or without {option}, {verdict}.'),
-  doubt: tr('{verdict}.'),
-  sharedDoubt: tr('{verdict}. That is also true today.'),
+  doubt: tr('One question stays open: {verdict}.'),
+  sharedDoubt: tr('One question stays open, with or without this change: {verdict}.'),
   guessed: tr('That is not certain, because the files do not give the zone of every machine.'),
   inside: tr('Today’s cluster already survives the loss of a whole {wider}, so the {level}s add no safety.'),
   gainAndPrice: tr('Unlike today’s cluster, {name} {gain}, but it {drawback}.'),
@@ -80,10 +80,10 @@ export function compareVerdict(
     rendered<Headline>(headlineOf(status, ...choices), language);
   if (last.isPending || today.isPending)
     return { outcome: verdict('unknown', message(messages.pending)), remarks: [] };
-  if (last === today) return { outcome: last.outcome, remarks: [] };
+  if (last === today) return { outcome: last.outcome, remarks: ownReason(last, language) };
   const news = newsIn(today, last);
   // A long path gives way to a few words.
-  const own: Name[] = [nameOf(last), ...(last.edits ? [] : [names.last])];
+  const own: Name[] = [nameOf(last), ...(last.edits ? [] : [names.bare, names.last])];
   const worded = (name: Name, ...named: NewsPhrase[]) => headlineWith(name, last.name, named);
   const plain = { ...news.lead, isNovel: false };
   const [first = names.it] = own;
@@ -176,7 +176,11 @@ function reasonsOf(
     'drawback',
     untold.length > 0 &&
       message(
-        sharesSentence ? messages.waitAndPrice : hasPrice || lead.isDrawback ? messages.also : messages.but,
+        sharesSentence
+          ? messages.waitAndPrice
+          : hasPrice || lead.isDrawback || news.flaw
+            ? messages.also
+            : messages.but,
         {
           difference: listOf(untold.map(({ text }) => text)),
           gain: gain?.text ?? '',
@@ -243,11 +247,12 @@ function unchangedSentence(today: ComparedOption, last: ComparedOption): Message
     : message(messages.shared, { option: thisChange, verdict: verdictClause(last) });
 }
 
-/** Lets a clause begin a sentence. */
-function capitalised(clause: Wording): Message {
-  return localized((language) =>
-    render(clause, language).replace(/^[a-z](?=[a-z]*[ ,])/, (first) => first.toUpperCase()),
-  );
+/** Says what the files leave open about a cluster that is compared with no other. */
+function ownReason(option: ComparedOption, language: Language): Remark[] {
+  const verdict = option.outcome.status === 'unknown' && survivalClause(option);
+  if (!verdict) return [];
+  const text = render(message(messages.doubt, { verdict }), language);
+  return [{ id: 'mark', topic: 'cause:mark', part: 'reason', rank: 'vital', text }];
 }
 
 function markSentence(today: ComparedOption, last: ComparedOption, lead: NewsPhrase): Message {
@@ -256,7 +261,7 @@ function markSentence(today: ComparedOption, last: ComparedOption, lead: NewsPhr
   if (last.outcome.status === 'unknown' && !last.shortage) {
     const isGuess = troubleKindOf(last) === 'survival' && last.losses.some(({ likely }) => likely === 'ok');
     if (isGuess && lead.isNovel && !isShared) return message(messages.guessed);
-    return message(isShared ? messages.sharedDoubt : messages.doubt, { verdict: capitalised(verdict) });
+    return message(isShared ? messages.sharedDoubt : messages.doubt, { verdict });
   }
   if (!isShared) return verdictWith(last);
   return message(hasEqualTrouble(today, last) ? messages.shared : messages.like, {

@@ -75,7 +75,7 @@ export interface News {
   /** The gain for which the change is probably made, and the drawback that weighs most against it. */
   readonly gain?: NewsPhrase | undefined;
   readonly price?: NewsPhrase | undefined;
-  /** Says briefly why the option has a ✕, if `lead` is good news. */
+  /** Says briefly why the option has a ✕, if `lead` is a gain or only counts the nodes. */
   readonly flaw?: NewsPhrase | undefined;
   /** An automatic repair that comes with the gain. */
   readonly bonus?: NewsPhrase | undefined;
@@ -146,7 +146,7 @@ export function newsOf(today: ComparedOption, last: ComparedOption): News {
     isInVain,
     lead,
     gain,
-    flaw: status === 'failed' && lead === gain ? flawOf(today, last) : undefined,
+    flaw: status === 'failed' && (lead === gain || lead.text === means) ? flawOf(today, last) : undefined,
     bonus:
       last.gains[0] !== purpose && last.gains[0]?.loss?.harm === 'no-repair'
         ? phrase(last.gains[0])

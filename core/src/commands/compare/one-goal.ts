@@ -26,7 +26,7 @@ import type { Weighed } from './weighed';
 
 const messages = {
   goal: tr(
-    'With {name}, the plan file differs in {keys}. Every column is checked against the new objectives.',
+    'With {name}, the plan file differs in {keys}. The table judges today’s cluster by the new objectives too.',
   ),
   gain: tr(
     'The gain in capacity comes from the new objectives alone. Under today’s objectives, the change would add no capacity.',

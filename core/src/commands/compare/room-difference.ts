@@ -15,6 +15,7 @@ import type { OptionFigures } from './option';
 import type { Weighed } from './weighed';
 
 const holds = tr('has room for {room} instead of {before}');
+const holdsOnly = tr('has room for only {room} instead of {before}');
 
 const messages = {
   more: { ...holds, short: tr('holds more data') },
@@ -49,7 +50,8 @@ export function roomDifference(
   if (share < least) return undefined;
   // The estimate of the data also moves with a stated compression and the Raft logs, while the space on disk stays the same.
   if (!unit.asData && (isGain ? spaceRatio : 1 / spaceRatio) < 1 + least / 2) return undefined;
-  const template = isGain ? messages.more : messages.less;
+  // With "only", a size before compression would not fit into a headline.
+  const template = isGain ? messages.more : { ...messages.less, ...(!asData && holdsOnly) };
   const words = message(template, { room: roomText(after, unit), before: roomFigure(before, todaysUnit) });
   const [was = '', room = ''] = [before, after].map(({ usedBytes }) =>
     printMostBytes(usedBytes ?? 0, unit.family),

@@ -15,7 +15,7 @@ const messages = {
   diskNow: tr('has too little disk space on {name}'),
   diskLater: tr('needs more disk space on {name} {due}'),
   probably: trAs('difference', 'probably {difference}'),
-  because: tr('{order}, because of {resource}'),
+  because: tr('{order}, because they run short of {resource}'),
 };
 
 /** Returns the first shortage of `size`, or undefined if something else decides the option's `verdict`. */

@@ -11,7 +11,7 @@ import { levelWord } from '../../model/results/names';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
 
 const messages = {
-  uneven: tr('survives the loss of {safe}, but not of {fatal}'),
+  uneven: tr('survives the loss of {level} {safe}, but not of {fatal}'),
   some: tr('does not survive the loss of every {level}'),
   noLonger: tr('no longer survives the loss of {level} {fatal}'),
   domain: tr('The {level} {name} has {shares}, so its loss stops the cluster.'),
@@ -74,7 +74,7 @@ export function unevenLoss(today: ComparedOption, option: ComparedOption): Uneve
   if (loss === undefined) return undefined;
   const fatal = fatalNames(loss);
   const safe = (loss.domains ?? []).flatMap(({ name }) => (fatal.includes(name) ? [] : name));
-  const args = { level: levelWord(loss.level), safe: listOf(safe), fatal: listOf(fatal) };
+  const args = { level: levelWord(loss.level), safe: listOf(safe, 'or'), fatal: listOf(fatal, 'or') };
   return {
     loss,
     text: message(todays(loss) && fatal.length === 1 ? messages.noLonger : messages.uneven, args),

@@ -42,8 +42,8 @@ const messages = {
   contradicted: tr(
     'The history contradicts your {key}, which gives {own} a day on disk instead of {range}. Sizing still uses your value. Delete it and import again to use the measured growth.',
   ),
-  confirmed: tr('Your own {key} stays. It agrees with the history.'),
-  uncompared: tr('Your own {key} stays. Delete it and import again to use the measured growth.'),
+  confirmed: tr('The plan file keeps your {key}, which agrees with the history.'),
+  uncompared: tr('The plan file keeps your {key}. Delete it and import again to use the measured growth.'),
 };
 
 /** What became of the forecast. */

@@ -30,7 +30,7 @@ const messages = {
   pdLeader: tr('With PD’s leader in {place}, beside the leaders of the Regions, a write waits {write}.'),
   addFirst: tr('So add TiDB there first.'),
   byHand: tr(
-    'The edit `leaders` does not apply to these files. Keep the leaders there with a placement policy or with rules, and give a PD member there the highest leader_priority.',
+    'Keep the leaders there with a placement policy or with rules, and give a PD member there the highest leader_priority.',
   ),
 };
 

@@ -35,10 +35,10 @@ const messages = {
   possible: tr('With {changes}, a design is possible.'),
   soundPossible: tr('With {changes}, a design without this risk is possible.'),
   qps: tr('at most {qps} QPS on this cluster'),
-  budget: tr('a budget of {usd} USD/month (`objectives.budget`)'),
+  budget: tr('a higher budget (`objectives.budget: {usd} USD/month`)'),
   zone: tr('three zones in `sites`'),
   region: tr('three regions in `sites`'),
-  p99: tr('a p99 latency of {ms} ms'),
+  p99: tr('a p99 goal of {ms} ms'),
   near: tr('the application and the leaders in one zone (`workload.zone: {zone}`)'),
   rto: tr('an rto of {seconds} s'),
   restore: tr('`objectives.restore: {time}`'),
@@ -73,12 +73,13 @@ export function* suggestWishChanges(
 ): Steps<Message[]> {
   const atLowerLevel = withSmallerFailure(wish);
   const found = atLowerLevel && (yield* search(atLowerLevel.wish)).found;
+  const loosened = yield* loosen(wish, attempt, search, [], messages.designCost);
   const suggestions = [
     ...(yield* suggestNearLeaders(wish, attempt, search)),
-    ...(yield* suggestLowestLatency(wish, attempt, search)),
+    ...(yield* suggestLowestLatency(wish, attempt, search, loosened.length > 0)),
     ...(yield* suggestCloseReads(wish, attempt, search)),
     ...(yield* suggestSlowerRestore(wish, search)),
-    ...(yield* loosen(wish, attempt, search, [], messages.designCost)),
+    ...loosened,
   ];
   return [
     ...(suggestions.length > 0 ? suggestions : yield* suggestFewerQueries(wish, attempt, search)),
@@ -146,15 +147,19 @@ function* suggestNearLeaders(
 
 /**
  * Suggests the lowest `objectives.p99` that the search reached by adding nodes. That latency may need many more nodes
- * than the cheapest design has.
+ * than the cheapest design has. If that design is offered too (`hasCheapest`), the latency must be 5 % below its own.
  */
 function* suggestLowestLatency(
   wish: Wish,
   { rejected: [blocker] }: DesignAttempt,
   search: DesignSearch,
+  hasCheapest: boolean,
 ): Steps<Message[]> {
   const ms = Math.ceil(blocker?.lowestMs ?? Number.POSITIVE_INFINITY);
   if (!Number.isFinite(ms)) return [];
+  const unlimited = { ...withPlanChanges(wish, { 'objectives.p99': undefined }), isTrial: true };
+  const cheapest = hasCheapest ? (yield* search(unlimited)).found : undefined;
+  if (cheapest && ms > 0.95 * p99Ms(cheapest)) return [];
   const slower = withPlanChanges(wish, { 'objectives.p99': `${ms} ms` });
   const { found } = yield* search(slower);
   return found

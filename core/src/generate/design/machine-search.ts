@@ -39,7 +39,7 @@ import { hasPrices, type Wish } from './wish';
 
 const messages = {
   what: tr('{role} on {machine}'),
-  small: tr('The machine is limited by {resource}'),
+  small: tr('Such a machine runs short of {resource}'),
   many: tr('No number of these machines is enough'),
   stock: tr('It takes at least {count} machines, and {available} are available'),
   cost: tr('It takes at least {count} machines, for {cost}'),

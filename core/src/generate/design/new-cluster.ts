@@ -63,7 +63,7 @@ const messages = {
   zone: tr('A cluster in the zones of `sites`'),
   region: tr('A cluster in the regions of `sites`'),
   few: tr(
-    'A majority survives the loss of one {level} only if there are at least three, and `sites` has {count}',
+    'To keep a majority after the loss of one {level}, a cluster needs at least three {level}s, but `sites` has only {count}',
   ),
   fewForPods: tr(
     'On Kubernetes, `design` spreads the Pods over at least three zones, and `sites` has {count}',

@@ -27,7 +27,7 @@ const messages = {
   sizedSpeed: tr(
     'In a name, {volume}-2t is a volume of 2 TB. Its speed follows its size, up to the limit of its machine.',
   ),
-  local: tr('TiKV is on local disks, so an instance loses its data when it is stopped.'),
+  local: tr('TiKV is on local disks, so a cloud instance loses its data when the machine is stopped.'),
   noTraffic: tr(
     'The cost is not the whole bill, because the list of {cloud} has no price for traffic between regions. Set `prices.traffic`.',
   ),

@@ -82,7 +82,7 @@ const factsToReport = {
   },
   settings: {
     what: tr('TiKV’s settings, such as the size of its block cache'),
-    how: tr('Copy those that you have changed into the topology.'),
+    how: tr('If you have changed any of them, copy them into the topology.'),
     command: "SHOW CONFIG WHERE type = 'tikv'",
   },
 } satisfies Record<string, Missing>;

@@ -20,15 +20,19 @@ import { locationOf, machinesOf, storesOf, zoneLevelOf } from './locations';
 const strayAddresses = tr('Some new machines have an address from the subnet of another site.');
 
 const messages = {
-  newSite: tr('The figures count {level:term} {name} as a new site, because today’s files do not name it.'),
-  newSites: tr('The figures count {names} as new sites, because today’s files do not name them.'),
+  newSite: tr(
+    'The proposal uses {level:term} {name}. Today’s files do not name it, so it is assumed to be a new site.',
+  ),
+  newSites: tr(
+    'The proposal uses the sites {names}. Today’s files do not name them, so they are assumed to be new sites.',
+  ),
   misspeltSite: tr(
     'The proposal creates {level:term} {name}, and counts it as a new site. Did you mean {near}?',
   ),
   // The saved page takes the short form, which has no addresses.
   unplaced: {
     ...tr(
-      'The proposal does not move these machines, because their location is unknown: {addresses}.<cli> To state it, put an edit such as `{edit}` before the edit `layout`.</cli>',
+      'The proposal does not move these machines, because their location is unknown: {addresses}.<cli> To give their location, put an edit such as `{edit}` before the edit `layout`.</cli>',
     ),
     short: tr('The location of some machines is unknown, so they stay.'),
   },

@@ -37,7 +37,7 @@ const messages = {
   tooOld: tr('PD {version} has no placement rules. Upgrade the cluster first.'),
   enabled: tr('enable-placement-rules is switched on, because it is off by default in {version}.'),
   run: tr(
-    'The change plan gives PD the rules in {file}, and the priorities of its members. {script} does that for a new cluster.',
+    'The change plan gives PD the rules in {file}, and the priorities of its members. For a new cluster, run {script} instead.',
   ),
   dropped: tr(
     '{file} no longer keeps the leaders in {place}, because that location now has no TiKV or all of them.',

@@ -32,7 +32,7 @@ const messages = {
   sameName: tr(
     'Another location is also called {place}, and would get leaders too. Rename one of them first.',
   ),
-  noPd: tr('{place} has no PD, so the timestamps still come from elsewhere.'),
+  noPd: tr('{place} has no PD, so each transaction still gets its timestamp from a PD elsewhere.'),
   follows: tr(
     'The application is assumed to use only the TiDB in {place} after the change. If it runs elsewhere, set workload.zone.',
   ),

@@ -30,7 +30,7 @@ const messages = {
     'The Pods are already spread by zone. Name the zones of your Nodes under `sites` in the plan file.',
   ),
   stay: tr(
-    'A running Pod stays in the zone of its volume. The figures hold once the change plan has replaced such Pods.',
+    'A running Pod stays in the zone of its volume. So the figures hold only after the change plan has replaced the Pods that must move.',
   ),
 };
 

@@ -17,7 +17,7 @@ const messages = {
     'The cluster has the level {level} already.<cli> Use `place` to correct a machine’s rack, or `move` for a new machine in another one.</cli>',
   ),
   dealt: tr(
-    'The machines are assigned to the racks in turn, in the order of the file. Correct any that is in another rack.',
+    'The machines are assigned to the racks in turn, in the order of the file. If a machine is really in another rack, correct its label.',
   ),
 };
 

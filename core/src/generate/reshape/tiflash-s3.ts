@@ -42,7 +42,7 @@ const messages = {
     'TiFlash on S3 needs v7.0 or newer, and this cluster has {version}. Upgrade it first, or use `add 2 tiflash` for local disks.',
   ),
   keys: tr(
-    'No access keys are written. Give the new machines a role for the bucket, or set S3_ACCESS_KEY_ID and S3_SECRET_ACCESS_KEY there. No other cluster may use {root} in the bucket.',
+    'The files contain no access keys for S3. Give the new machines an IAM role for the bucket, or set S3_ACCESS_KEY_ID and S3_SECRET_ACCESS_KEY on them. No other cluster may use the path {root} in the bucket.',
   ),
   rebuilt: tr('The coupled TiFlash nodes are removed first, and their replicas are built again from TiKV.'),
 };

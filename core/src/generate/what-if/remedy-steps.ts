@@ -8,17 +8,20 @@ import { poolShortageOf } from '../../answers/size/memory/pools';
 import type { Order } from '../../answers/size/order';
 import { newLocationsText } from '../../answers/size/order';
 import { groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
 import type { SizedRole } from '../../base/facts/hardware';
+import { roleName } from '../../base/facts/roles';
 import { atLeast, survivalPreferencesSince } from '../../base/facts/versions';
-import type { Language } from '../../base/messages/message';
+import type { Language, Wording } from '../../base/messages/message';
 import { message, tr } from '../../base/messages/message';
-import { listOf } from '../../base/messages/punctuation';
+import { listOf, paragraph } from '../../base/messages/punctuation';
 import { replaceScalar } from '../../base/text/edit/edit';
 import { parseKubernetesQuantity } from '../../base/units/bytes';
 import { printNumber, printShare } from '../../base/units/print';
 import { setReplication } from '../../edits/set-replication';
 import { divisionsOf } from '../../model/budgets/memory/divided';
 import { describeCluster } from '../../model/description/describe';
+import { domainOf } from '../../model/description/nodes';
 import { levelWord } from '../../model/results/names';
 import { componentNames, countedName, machineOf } from '../../model/sizing/components';
 import { textOf } from '../../model/sizing/memory/size-keys';
@@ -44,25 +47,50 @@ const titles = {
   cpu: tr('give each {name} {size} cores'),
   isolation: tr('set isolation-level to {value}'),
   preferences: tr('add {clause} to the policy {names}'),
-  caches: tr('lower the caches and memory limits'),
+  caches: tr('shrink TiKV’s caches'),
+  limits: tr('cap the memory of {names}'),
   pools: tr('shrink the connection pools to {count} connections in all'),
   replace: tr('do without automatic repair'),
 };
 
 const drawbacks = {
-  stores: tr('PD moves about {share} of the data.'),
-  storesAt: tr('Of the new stores, put {places}. PD moves about {share} of the data.'),
-  storesLabelled: tr('Give the new TiKV the label {label}. PD moves about {share} of the data.'),
-  disk: tr('A larger store takes longer to repair.'),
+  stores: tr('PD then moves about {share} of the data to the new stores.'),
   restart: tr('Each {name} must restart.'),
   isolation: tr('A lost {level} is not rebuilt, so the data lacks a replica until it is back.'),
   preferences: tr('PD moves the replicas that are too close together.'),
-  caches: tr('In return, more reads go to the disks, and large queries have less memory.'),
-  onlyCaches: tr('In return, more reads go to the disks.'),
-  onlyLimits: tr('In return, large queries have less memory.'),
+  caches: tr('The drawback is that more reads go to the disks, and large queries have less memory.'),
+  onlyCaches: tr('The drawback is that more reads go to the disks.'),
+  onlyLimits: tr('The drawback is that large queries have less memory.'),
   pools: tr('Requests wait in the application while all connections are busy.'),
   replace: tr('You then replace a lost machine yourself. Until you do, a second failure can stop service.'),
 };
+
+const placings = {
+  inEach: tr('Put {count} new TiKV in each {level}.'),
+  listed: tr('Place the new TiKV as follows: {places}.'),
+  labelled: tr('Give the new TiKV the label {label}.'),
+};
+
+/** Says where the new stores go. It is empty if the order names no places. */
+function placingOf({ cluster, plan }: Proposal, order: Order): Wording {
+  const places = newLocationsText(order);
+  if (places === '') return '';
+  const labels = order.add.flatMap((one) => Object.entries(one.labels));
+  // A label such as `disk=ssd` names no place to put a node in.
+  const [label, otherLabel] = new Set(labels.map((entry) => entry.join('=')));
+  if (label !== undefined && otherLabel === undefined && !label.includes('zone='))
+    return message(placings.labelled, { label });
+  const [level = '', otherLevel] = new Set(labels.map(([key]) => key));
+  const stores = describeCluster(cluster, plan).nodes.filter(({ role }) => role === 'tikv');
+  const added = [...new Set(stores.map((store) => domainOf(store, level)))].map((domain) =>
+    sum(order.add.map((one) => (one.labels[level] === domain ? one.count : 0))),
+  );
+  const [count = 0, otherCount] = new Set(added);
+  const isEven = otherCount === undefined && sum(added) === sum(order.add.map((one) => one.count));
+  return isEven && otherLevel === undefined && added.length > 1
+    ? message(placings.inEach, { count, level: levelWord(level) })
+    : message(placings.listed, { places });
+}
 
 /** Returns the step that adds the nodes of these orders, or undefined if the files cannot take them. */
 export function orderStep(proposal: Proposal, orders: readonly Order[]): RemedyStep | undefined {
@@ -71,24 +99,16 @@ export function orderStep(proposal: Proposal, orders: readonly Order[]): RemedyS
     message(titles.some, { more: count.mid - present, name: countedName(component, count.mid - present) }),
   );
   const tikv = orders.find(({ component }) => component === 'tikv');
-  const places = tikv ? newLocationsText(tikv) : '';
-  // A label such as `disk=ssd` names no place to put a node in.
-  const [label, otherLabel] = new Set(
-    tikv?.add.flatMap(({ labels }) => Object.entries(labels).map((entry) => entry.join('='))),
-  );
-  const isOnlyLabel = label !== undefined && otherLabel === undefined && !label.includes('zone=');
-  const placed = isOnlyLabel ? drawbacks.storesLabelled : drawbacks.storesAt;
   return (
     edits && {
       title: message(titles.add, { nodes: listOf(nodes) }),
       addsNodes: true,
       drawback:
         tikv &&
-        message(places === '' ? drawbacks.stores : placed, {
-          label: label ?? '',
-          places,
-          share: printShare(1 - tikv.present / tikv.count.mid, 'rough'),
-        }),
+        paragraph([
+          placingOf(proposal, tikv),
+          message(drawbacks.stores, { share: printShare(1 - tikv.present / tikv.count.mid, 'rough') }),
+        ]),
       changes: orders.map(({ component, count }) => ({ key: component, value: count.mid })),
       edits,
     }
@@ -159,8 +179,12 @@ export function cacheStep({ cluster, plan }: Proposal): RemedyStep | undefined {
   if (sizes.length === 0) return undefined;
   const ofTikv = sizes.filter(({ instance }) => instance.role === 'tikv').length;
   const drawback = ofTikv === sizes.length ? drawbacks.onlyCaches : drawbacks.caches;
+  const capped = new Set(sizes.flatMap(({ instance: { role } }) => (role === 'tikv' ? [] : roleName(role))));
   return {
-    title: message(titles.caches),
+    title: listOf([
+      ...(ofTikv > 0 ? [message(titles.caches)] : []),
+      ...(capped.size > 0 ? [message(titles.limits, { names: listOf([...capped]) })] : []),
+    ]),
     fitsMemory: true,
     settings: settingsSentence(cluster, sizes),
     drawback: message(ofTikv === 0 ? drawbacks.onlyLimits : drawback),
@@ -225,8 +249,6 @@ export function upgradeSteps(
   const present = stated && (control?.defaultValue ?? stated);
   if (present === undefined || control?.refusal !== undefined) return [];
   const print = (size: number) => (resource === 'cpu' ? printNumber(size) : sizeYaml(size));
-  const diskDrawback = role === 'tikv' || role === 'tiflash' ? drawbacks.disk : undefined;
-  const drawback = resource === 'disk' ? diskDrawback : drawbacks.restart;
   const sizes = [
     ...(proposal.cluster.kubernetes ? smallPodSizes[resource] : []),
     ...(resource === 'disk' && present % 2 ** 30 === 0 ? binaryDiskSizes : largerSizes[resource]),
@@ -245,7 +267,7 @@ export function upgradeSteps(
       return (
         edits && {
           title: message(resource === 'disk' && count === 1 ? titles.oneDisk : titles[resource], args),
-          drawback: drawback && message(drawback, args),
+          drawback: resource === 'disk' ? undefined : message(drawbacks.restart, args),
           changes: [{ key: `hardware.${role}.${resource}`, value: resource === 'cpu' ? size : print(size) }],
           edits,
         }

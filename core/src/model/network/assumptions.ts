@@ -39,7 +39,9 @@ const roundTripTexts: Readonly<Record<DistanceLevel, Message['template']>> = {
 
 const texts = {
   farPdLeader: tr('With PD’s leader in {site}, a write would wait {far} on the network, and not {near}.'),
-  anyReplica: tr('{mode} needs the label zone on TiDB. Without it, a read goes to any replica, however far.'),
+  anyReplica: tr(
+    '{mode} needs the label `zone` on TiDB. Without that label, a read goes to any replica, even a distant one.',
+  ),
   onlyLeaders: tr(
     '{mode} has no effect, so reads go to the leaders. Each zone needs a TiDB and stores with the same label zone.',
   ),

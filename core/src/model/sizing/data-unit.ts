@@ -99,7 +99,7 @@ export function statedAmount(demand: Demand): Message {
 const roughly = tr('about {value}');
 
 const scaledSize = tr(
-  'The given {stated} on disk count as three replicas, so {replicas} replicas take {scaled}. To enter this cluster’s own used space, multiply it by 3/{replicas}, or give that of one store as observed.storeUsed.',
+  'The given {stated} on disk count as three replicas, so {replicas} replicas take {scaled}. If you measured that size on this cluster, multiply it by 3/{replicas}, or set observed.storeUsed to the used space of one store.',
 );
 
 /** Returns a note if a stated size on disk is scaled to another number of replicas. A measurement outranks that size. */

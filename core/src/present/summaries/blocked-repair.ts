@@ -8,8 +8,8 @@ const messages = {
   impossible: tr('impossible'),
   'no-room': tr('no room'),
   'repair-off': tr('turned off'),
-  waits: tr('waits for the {level}'),
-  nodes: tr('waits for the nodes'),
+  waits: tr('waits until the {level} is back'),
+  nodes: tr('waits until the nodes are back'),
   tiflash: tr('TiFlash {repair}'),
 };
 

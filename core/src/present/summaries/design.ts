@@ -20,7 +20,7 @@ const messages = {
   rejected: tr('what was rejected'),
   pools: tr('the node pools'),
   others: tr('the other designs'),
-  likelihoods: tr('how likely each is to carry your load'),
+  likelihoods: tr('their chances of being large enough'),
   likelihood: tr('the likelihood that this design is enough'),
 };
 

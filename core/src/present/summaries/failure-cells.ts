@@ -18,7 +18,7 @@ import { markedValue } from './parts';
 
 const messages = {
   up: tr('stays up'),
-  upSoFar: tr('stays up by what was read'),
+  upSoFar: tr('stays up, as far as is known'),
   unknown: tr('unknown'),
   likelyUp: tr('probably stays up'),
   likelyDown: tr('probably down'),
@@ -37,7 +37,7 @@ const messages = {
   likelyRepair: tr('probably automatic'),
   unlikelyRepair: tr('probably impossible'),
   fills: tr('fills a disk'),
-  together: tr('replicas may share a machine'),
+  together: tr('may put two replicas on a machine'),
   tiflashUnknown: tr('unknown for TiFlash'),
 };
 

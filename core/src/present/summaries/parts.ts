@@ -23,6 +23,7 @@ import {
   firstErrorId,
   isStrayReason,
   lackedFactId,
+  type Part,
   type Rank,
   remarksOf,
 } from '../../model/results/statements/remark';
@@ -38,7 +39,12 @@ const messages = {
   details: tr('In detail'),
   fixError: tr('Fix the 1 error in the files first.'),
   fixErrors: tr('Fix the {count} errors in the files first.'),
-  onlyError: tr('It is “{title}”.'),
+  doubt: tr('An error in the files can make this answer wrong.'),
+  missingReplicas: tr('A Region that lacks replicas can lose its majority with the next failure.'),
+  stopNothing: tr('Stop no store until PD has added the missing replicas.'),
+  load: tr('Load'),
+  unchecked: tr('not checked (to check it, add --qps 20k)'),
+  onlyError: tr('The error is “{title}”.'),
   firstError: tr('One of them is “{title}”.'),
   error: tr('The files have 1 error, so this answer may be wrong.<cli> `regionwise check` shows it.</cli>'),
   errors: tr(
@@ -48,11 +54,11 @@ const messages = {
 
 const procedures: Readonly<Record<RecoveryProcedure, Template>> = {
   recovery: tr(
-    'Only if the failed stores can never start again, run an unsafe recovery. It may lose the last writes, and cannot be undone.',
+    'Only if the failed stores can never start again, run an unsafe recovery. It saves only the Regions that still have a replica, may lose their last writes, and cannot be undone.',
   ),
   'pd-recovery': tr('Only if the failed PD members can never start again, rebuild PD. Table data is kept.'),
   'full-recovery': tr(
-    'Only if the failed nodes can never start again, rebuild PD and then run an unsafe recovery. That may lose the last writes, and cannot be undone.',
+    'Only if the failed nodes can never start again, rebuild PD and then run an unsafe recovery. The recovery saves only the Regions that still have a replica, may lose their last writes, and cannot be undone.',
   ),
   replacement: tr('If the failed nodes can never start again, replace them with new ones.'),
 };
@@ -140,6 +146,20 @@ export function summaryOf(result: Answer, options: SummaryOptions, listed: Liste
       : []),
     ...own.filter(isStep),
   ];
+  // A headline that a shared condition gives needs its own reason and step, unless the command has them.
+  const lacks = (part: Part) => !own.some((one) => one.part === part && (one.rank ?? 'detail') !== 'detail');
+  const lacksReplicas = outcome.decidedBy === 'replicas';
+  const sharedReason = lacksReplicas
+    ? (lacks('reason') || parts.todoTitle) && messages.missingReplicas
+    : outcome.decidedBy === 'files' && outcome.status === 'warning' && lacks('reason') && messages.doubt;
+  const sharedSteps = statementsOf(
+    { id: 'mend-short', topic: 'cause', part: 'todo', rank: 'vital', step: { commands: [] } },
+    lacksReplicas && lacks('todo') && !parts.todoTitle && message(messages.stopNothing),
+  );
+  const lacksQps = outcome.conditions.some(
+    ({ what, rests }) => what === 'load' && rests.includes('workload.qps'),
+  );
+  const loadRow = { label: message(messages.load), text: message(messages.unchecked) };
   const fixesErrors = errors !== undefined && now === undefined && !(isUrgent && steps.length > 0);
   const title = remarksOf(outcome).find(({ id }) => id === firstErrorId)?.text;
   const fix = paragraph([
@@ -161,6 +181,10 @@ export function summaryOf(result: Answer, options: SummaryOptions, listed: Liste
     ),
     // A file that gives the headline explains it better than the command's own reason.
     ...unlessOwn(...remarksOf(outcome).filter(isStrayReason)),
+    ...statementsOf(
+      { id: lacksReplicas ? 'short' : 'error-doubt', topic: 'cause:shared', part: 'reason', rank: 'main' },
+      sharedReason && message(sharedReason),
+    ),
     ...own.filter((one) => !isStep(one)),
     ...unlessOwn(
       ...statementsOf(
@@ -172,7 +196,8 @@ export function summaryOf(result: Answer, options: SummaryOptions, listed: Liste
       // Under another title, such as *If this happens*, the correction of a file would be misread.
       ...remarksOf(outcome)
         .filter((one) => one.id !== outageId && one.id !== firstErrorId && !isStrayReason(one))
-        .map((one) => (parts.todoTitle && isStep(one) ? { ...one, part: 'reason' as const } : one)),
+        .map((one) => (parts.todoTitle && isStep(one) ? { ...one, part: 'reason' as const } : one))
+        .map((one) => (lacksQps && one.topic === 'load:assumed' ? { ...one, row: loadRow } : one)),
       ...figureDayStatements(result),
       ...uncountedStatements(uncounted),
     ),
@@ -180,7 +205,7 @@ export function summaryOf(result: Answer, options: SummaryOptions, listed: Liste
       ? stepStatements('end-outage', now.next)
       : fixesErrors
         ? stepStatements('fix-errors', [fixErrors])
-        : steps),
+        : [...sharedSteps, ...steps]),
   ];
   // A cluster is often named after its file or folder.
   const namesInPath = result.path.replace(/\.\w+$/, '').split('/');
@@ -219,7 +244,9 @@ export function stepStatements(id: string, steps: readonly NextStep[], rank: Ran
     const waits = procedure !== undefined || (isFallback && index > 0);
     const action = { id, topic: `step:${id}-${index}`, part: 'todo', text: title, step } as const;
     const own: Statement = { ...action, rank: waits ? 'detail' : isVital ? vital : rank };
-    if (procedure === undefined || steps.findIndex((one) => one.procedure === procedure) < index)
+    // Anybody would replace a dead node, so after another step only the last line of a screen counts those steps.
+    const isObvious = procedure === 'replacement' && isFallback && index > 0;
+    if (procedure === undefined || isObvious || steps.findIndex((one) => one.procedure === procedure) < index)
       return [own];
     const digest: Statement = {
       id: procedure,

@@ -16,7 +16,7 @@ const messages = {
   monthly: tr('{cost} {currency} a month'),
   once: tr('{cost} {currency} once'),
   temporary: tr('{cost} {currency} once for temporary nodes'),
-  remains: tr('A problem remains. {reason}.'),
+  remains: tr('This option does not end every problem. {reason}.'),
   free: tr('no cost'),
   unpriced: tr('price unknown'),
 };

@@ -13,7 +13,7 @@ const serviceNames = {
 } satisfies Partial<Record<BillLine['what'], Template>>;
 
 const costRange = tr(
-  '{name} may cost between {low} and {high} USD a month. The table’s {cost} is the best estimate.',
+  '{name} may cost between {low} and {high} USD a month. The table shows the best estimate, which is {cost} USD.',
 );
 
 /** The formatted monthly cost of one item of the bill that is not a machine. `range` is a sentence, or empty if the cost is certain. */

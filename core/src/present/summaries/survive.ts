@@ -22,6 +22,7 @@ import { leftColumn, type SummaryOptions, summaryOf } from './parts';
 import { surviveKeyFigures } from './survive/key-figures';
 import type { LevelFailures } from './survive/level';
 import { linkRows, linkSections } from './survive/links';
+import { narrowService, withNarrowExamples } from './survive/narrow-cells';
 import { surviveSections } from './survive/sections';
 import { surviveStatements } from './survive/statements';
 import { yearlySections } from './yearly';
@@ -43,7 +44,6 @@ const messages = {
   everyLink: tr('every link'),
   causes: tr('causes of outage'),
   policies: tr('the data under each policy or rule'),
-  more: tr('To learn more'),
 };
 
 /** Returns the effect of the worst failure of each level, from the finest level to the coarsest. */
@@ -66,28 +66,28 @@ export function surviveSummary(
     messages.example,
   ];
   const columns = headings.slice(0, hasExamples ? 4 : 3).map((heading) => leftColumn(format(heading)));
-  const statements = surviveStatements(result, levels, options);
+  // After a ✓, a step that only simulates a row of the table is no task.
+  const statements = surviveStatements(result, levels, options).filter(
+    ({ id }) => result.outcome.status !== 'ok' || !['simulate', 'cut-link'].includes(id),
+  );
   const more = [
     yearly?.outageMs && messages.causes,
     worstLink && messages.everyLink,
     rows.length > 0 && messages.everyFailure,
     classes && messages.policies,
   ];
-  // After a ✓, the only step just shows more, and is no task.
-  const needsNothing =
-    result.outcome.status === 'ok' &&
-    statements.every(({ part, id }) => part !== 'todo' || ['simulate', 'cut-link'].includes(id));
   return summaryOf(result, options, {
     subject: [
       cluster,
       format(stores === 1 ? messages.oneStore : messages.stores, { count: stores }),
       format(replicas === 1 ? messages.oneReplica : messages.replicas, { count: replicas }),
     ],
-    ...(rows.length > 0 && { table: { columns, rows: rows.map((row) => row.slice(0, columns.length)) } }),
+    ...(rows.length > 0 && {
+      table: withNarrowExamples({ columns, rows: rows.map((row) => row.slice(0, columns.length)) }, language),
+    }),
     keyFigures: () => surviveKeyFigures(result, levels, options.downtime),
     statements,
     isUrgent: statements.some(({ id }) => id === 'bring-back'),
-    todoTitle: needsNothing ? messages.more : undefined,
     more: more.flatMap((template) => (template ? message(template) : [])),
     sections: () => [
       ...yearlySections(result.yearly, format),
@@ -247,7 +247,7 @@ function rowsOf(levels: readonly LevelFailures[], result: SurviveResult, languag
     return [
       [
         format(template, { level: name }),
-        service,
+        template === messages.one ? narrowService(service, example, levels, language) : service,
         repairCell(failureForRepair ?? example, language, name === 'Pod'),
         names,
       ],

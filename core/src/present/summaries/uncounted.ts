@@ -10,8 +10,10 @@ import type { Section, Statement } from '../summary';
 const messages = {
   title: tr('Settings that this answer does not count'),
   setting: tr('{component}’s `{key}`'),
-  first: tr('{name} is {value}, and this answer does not count that.'),
-  firstWithDefault: tr('{name} is {value} instead of {usual}, and this answer does not count that.'),
+  first: tr('{name} is {value}. This answer does not count the effect of that setting.'),
+  firstWithDefault: tr(
+    '{name} is {value} instead of {usual}. This answer does not count the effect of that setting.',
+  ),
   others: tr('The answer does not count {keys} either.'),
   item: tr('{name} is {value}.'),
   itemWithDefault: tr('{name} is {value} instead of {usual}.'),

@@ -17,7 +17,7 @@ import { storesTable } from './why/symptoms';
 
 const messages = {
   without: tr('without {failed}'),
-  causes: tr('the other causes'),
+  causes: tr('the list of possible causes'),
   cluster: tr('what each scheduler does'),
   scores: tr('the scores of all stores'),
   attempts: tr('what PD tries'),

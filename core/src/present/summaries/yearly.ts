@@ -11,7 +11,7 @@ const messages = {
   outage: tr('Outage in an average year'),
   failover: tr('Failovers in an average year'),
   only: tr('The yearly figures count only independent hardware failures.'),
-  mainCause: tr('The main cause of outage is {what}, with {share} of the time.'),
+  mainCause: tr('The main cause of outage is {what}. It accounts for {share} of the outage time.'),
   label: tr('Outage a year'),
   causes: tr('Causes of outage'),
   scope: tr(

@@ -27,7 +27,7 @@ import { proposedPlan, withChangedData } from './proposed-plan';
 
 const clusterLost = tr('With this value the files would no longer describe a whole cluster.');
 const moreNodes = tr(
-  'Today’s Nodes may not take all these Pods. More or larger Nodes are assumed in the same pools, so add them first.',
+  'Today’s Nodes may have no room for all these Pods. The figures assume more or larger Nodes in the same pools, so add those first.',
 );
 
 /** A cluster with its plan, and the workspace of its files. */

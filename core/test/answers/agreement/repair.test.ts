@@ -30,7 +30,7 @@ function repairsOf(files: Files, fail: string): string[] {
   assert.ok(entry && tile);
   const text = tile.text
     .replace(/done after.*/, 'automatic')
-    .replace(/until (\w+) .* is back or replaced/, 'for the $1')
+    .replace(/until (\w+) .* is back or replaced/, 'until the $1 is back')
     .replace('stuck, because the disks have ', '');
   const mark = tile.status ? statusMarks[tile.status] : text === 'automatic' ? '✓' : '–';
   return [repairCell(entry, language).text, `${mark} ${text}`];
@@ -51,7 +51,7 @@ describe('survive and simulate have one word for a repair', () => {
   const tikv = grid(byZone, 3, 2);
   const rows = [
     ['a spare store', { levels: 'zone', tikv, ...apart }, 'machine=10.0.1.1', '✓ automatic'],
-    ['no spare store', apart, 'machine=10.0.1.1', '– waits for the machine'],
+    ['no spare store', apart, 'machine=10.0.1.1', '– waits until the machine is back'],
     ['no quorum', { levels: 'zone', tikv: grid(byZone, 2, 2), ...apart }, 'zone=z1', '✕ impossible'],
     ['no PD', { levels: 'zone', tikv, pd: ['10.0.1.1'] }, 'zone=z1', '✕ impossible'],
   ] as const;

@@ -38,7 +38,7 @@ function repairsOf(files: ReturnType<typeof filesOf>, fail: string) {
 }
 
 describe('survive and simulate on the repair of TiFlash replicas', () => {
-  const blocked = /TiFlash waits (?:for the|until) (?:zone|machine)/;
+  const blocked = /TiFlash waits until (?:the )?(?:zone|machine)/;
   const rows = [
     ['the only node', [1], 1, '2 TB', 'zone=z1', blocked, blocked],
     ['a zone without TiFlash', [1], 1, '2 TB', 'zone=z2', /automatic/, /done after/],

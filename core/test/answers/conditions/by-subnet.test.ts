@@ -141,8 +141,8 @@ describe('zones by subnet', () => {
   }
 
   for (const [pd, index, step] of [
-    [[1, 2, 3], 1, /PD still has its majority, because its zones are unknown/],
-    [[2, 2, 3], 0, /zones are unknown\. By their subnets, PD has no majority/],
+    [[1, 2, 3], 1, /PD still has its majority, because the zones of its members are unknown/],
+    [[2, 2, 3], 0, /zones are unknown, but their subnets suggest that PD has no majority/],
   ] as const)
     it(`word the next step for PD in the subnets ${pd}`, () =>
       assert.match(open(pd).simulate().verdict.next[index]?.title ?? '', step));

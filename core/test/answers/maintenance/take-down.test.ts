@@ -126,7 +126,11 @@ describe('“Can I take this down now?”', () => {
 
 describe('a failure', () => {
   for (const [fail, companions, next] of [
-    ['host=c2', [], 'Bring back store c2:20160. Until then, the other stores need room for more data.'],
+    [
+      'host=c2',
+      [],
+      'Bring back store c2:20160. If that takes long, PD rebuilds the replicas on the other stores, which then need room for more data.',
+    ],
     ['host=a1,host=c1', [], 'Bring back PD on a1:2379 and c1:2379 to restore its majority.'],
     ['zone=a', ['The changefeeds move to b2.'], 'Bring back zone a.'],
     [

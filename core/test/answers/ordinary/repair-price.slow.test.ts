@@ -11,7 +11,7 @@ import { type Layout, layoutFiles } from './layouts';
 const none = /^$/;
 const lone = (level: string, place: string) =>
   new RegExp(
-    `two replicas in one ${level}\\. Losing that ${level} .* Put the replacement in ${level} ${place}\\.$`,
+    `two replicas in one ${level}\\. Such a Region goes offline if the ${level} .* Put the replacement in ${level} ${place}\\.$`,
   );
 
 describe('the price of a repair', () => {
@@ -23,7 +23,7 @@ describe('the price of a repair', () => {
     [{ stores: '2+2+1', fill: 0.3 }, lone('zone', 'z3'), 1],
     [{ stores: '2+2+1', fill: 0.3, level: 'rack' }, lone('rack', 'r3'), 1],
     [{ stores: '2+1+1+1+1', fill: 0.3, replicas: 5 }, /two replicas in one zone\. Put the replacement/, 1],
-    [{ stores: '3+3+1', fill: 0.2, replicas: 5 }, /3 replicas in one zone\. Losing/, 1],
+    [{ stores: '3+3+1', fill: 0.2, replicas: 5 }, /3 replicas in one zone\. Such a Region goes offline/, 1],
     [
       { stores: '2+2+2', fill: 0.55 },
       /fills the other disks .* two replicas in one zone/,
@@ -71,7 +71,7 @@ describe('the price of a repair', () => {
       assert.ok(answer.ok);
       assert.match(
         answer.result.repairPrice ?? '',
-        /^If zone z1 fails and does not come back.*two replicas in one zone.*offline\.$/,
+        /^If zone z1 fails and does not come back.*two replicas in one zone.*offline if the zone .* fails too\.$/,
       );
     }
   });

@@ -38,7 +38,10 @@ describe('the AWS list', () => {
       const size = sized(listed(hardware), topology);
       assert.equal(costIn(size, 'tikv').toFixed(2), (3 * monthly).toFixed(2));
       assert.equal(size.needs.find(({ component }) => component === 'tikv')?.machineType, type);
-      assert.match(size.priceSource ?? '', /^AWS list prices for us-east-1, on demand, as of [\d-]+\.$/);
+      assert.match(
+        size.priceSource ?? '',
+        /^The costs are AWS list prices for us-east-1, on demand, as of [\d-]+\.$/,
+      );
     });
 
   it('never asks less for more memory', () => {

@@ -55,7 +55,7 @@ describe('survive: the next step for Pods on Nodes that no file shows', () => {
     const { outcome, next } = survivalOf(file, plan);
     assert.equal(outcome.status, 'unknown');
     assert.deepEqual(
-      next.flatMap(({ commands }) => commands.map((command) => /mv -f \S+ (\S+);/.exec(command)?.[1])),
+      next.flatMap(({ commands }) => commands.map((command) => /mv -f \S+ (\S+)$/.exec(command)?.[1])),
       ['pods.txt', 'nodes.txt'],
     );
     const pods = ['pd', 'tikv', 'tidb'].flatMap((role) =>

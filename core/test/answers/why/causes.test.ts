@@ -157,7 +157,7 @@ describe('what a list of stores cannot show', () => {
     const { outcome, verdict } = answerOn(stores({}));
     assert.equal(outcome.status, 'ok');
     assert.match(outcome.headline, /list of stores/);
-    assert.match(verdict.sentence, /^PD’s settings and schedulers were not seen/);
+    assert.match(verdict.sentence, /^The input does not include PD’s settings and schedulers/);
   });
 
   it('gets no ✓ without any figure', () => {

@@ -44,7 +44,7 @@ describe('why, on a list of stores', () => {
       it(`says that it sees no load if nothing is odd about ${store ? 'one' : 'any'} of the ${kind}`, () =>
         assert.match(
           firstScreen(listOf(addressOf), store ? { store } : {}),
-          /shows no load.*pd-ctl hot read/,
+          /load was not checked.*pd-ctl hot read/,
         ));
 
     for (const [state, day, isTaken] of [

@@ -25,10 +25,16 @@ describe('the share of a store', () => {
   // Each of three zones holds a third of the copies. A small disk gets less than half of that, and at least its part by size.
   for (const [what, labels, plan, [least, most], cause] of [
     ['one of six equal stores', zones(1, 1, 2, 2, 3, 3), '', [0.16, 0.17], /^$/],
-    ['alone in its zone', zones(1, 2, 2, 3, 3), '', [0.33, 0.34], /zone z1 has 1 of the 5 stores/],
-    ['one of three in its zone', zones(1, 1, 1, 2, 3), '', [0.1, 0.12], /zone z1 has 3 of the 5 stores/],
-    ['without its zone', ['', ...zones(1, 1, 2, 3)], '', [0, 0], /no label zone/],
-    ['with a small disk', zones(1, 1, 2, 2, 3, 3), smallDisk, [0.06, 0.16], /store’s disk has 500 GB/],
+    ['alone in its zone', zones(1, 2, 2, 3, 3), '', [0.33, 0.34], /zone z1, which has 1 of the 5 stores/],
+    [
+      'one of three in its zone',
+      zones(1, 1, 1, 2, 3),
+      '',
+      [0.1, 0.12],
+      /zone z1, which has 3 of the 5 stores/,
+    ],
+    ['without its zone', ['', ...zones(1, 1, 2, 3)], '', [0, 0], /no zone label/],
+    ['with a small disk', zones(1, 1, 2, 2, 3, 3), smallDisk, [0.06, 0.16], /store has a disk of 500 GB/],
   ] as const)
     it(`is ${least} to ${most} for a store that is ${what}`, () => {
       const { copies = -1, cause: says = '' } = asked(labels, plan).store?.share ?? {};

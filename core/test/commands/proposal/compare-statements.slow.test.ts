@@ -38,7 +38,7 @@ describe('a comparison of layouts', () => {
   it('says which of two cities may fail, and why', () => {
     // TiDB's documentation puts four voters into the main city, and one into the far one.
     const { outcome, options } = compared('layout two-cities');
-    assert.equal(outcome.headline, 'The proposal survives the loss of west, but not of east');
+    assert.equal(outcome.headline, 'The proposal survives the loss of region west, but not of east');
     assert.match(
       options[1]?.losses.find(({ cause }) => cause)?.cause ?? '',
       /^The region east has 4 of the 5 replicas/,

@@ -180,7 +180,7 @@ describe('one yardstick', () => {
     const room = answer.result.outcome.conditions.find(({ what }) => what === 'room');
     assert.match(
       `${room?.status} ${room?.reason}`,
-      /^unknown .*fits in 8\.8 TB on disk, or 7\.4 TB with automatic repair\. The room was 13\.3 TB, or 11\.8 TB/,
+      /^unknown .*fits in 8\.8 TB on disk, or 7\.4 TB with automatic repair\. Today there is room for 13\.3 TB, or 11\.8 TB/,
     );
   });
 });

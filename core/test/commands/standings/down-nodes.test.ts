@@ -90,7 +90,7 @@ describe('a node that a file shows as down', () => {
   it('a store that cannot leave has a next step', () => {
     for (const options of [{}, { store: '10.1.0.3:20160' }]) {
       const { next } = resultOf(why([display({ tikv: 'Pending Offline' })], options));
-      assert.match(next.map(({ title }) => title).join(' '), /Add a store.*cancel its removal/);
+      assert.match(next.map(({ title }) => title).join(' '), /Add a store.*cancel the removal/);
     }
   });
 });

@@ -168,6 +168,9 @@ describe('the copy of a cluster without its saved stores', () => {
     it(`differs in ${keys ?? 'no key'} of the workload after "${edit}"`, () => {
       const answer = compare(savedFiles({ tikv: base, tiflash: [] }), [], { today, edits: [edit] });
       assert.ok(answer.ok);
-      assert.equal(/The plan files differ in (.*?)\./.exec(JSON.stringify(answer.result))?.[1], keys);
+      assert.equal(
+        /The plan files differ in workload\.(.*?)\./.exec(JSON.stringify(answer.result))?.[1],
+        keys,
+      );
     });
 });

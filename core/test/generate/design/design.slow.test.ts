@@ -120,8 +120,8 @@ describe('design', () => {
     const objectives = (text: string) => `objectives: { survive: zone, ${text} }\n`;
     const twoZones = 'sites: [{ zone: a }, { zone: b }]\n';
     const rows: readonly (readonly [plan: string, instead: RegExp, wrong: string, right: string])[] = [
-      [objectives('budget: 10 USD/month') + catalogue, /a budget of (\d+) USD/, '10 USD', '$ USD'],
-      [`${objectives('p99: 2 ms')}network: { zone: 5 ms }\n`, /p99 latency of (\d+) ms/, '2 ms', '$ ms'],
+      [objectives('budget: 10 USD/month') + catalogue, /objectives\.budget: (\d+) USD/, '10 USD', '$ USD'],
+      [`${objectives('p99: 2 ms')}network: { zone: 5 ms }\n`, /p99 goal of (\d+) ms/, '2 ms', '$ ms'],
       [objectives('rto: 1 s'), /an rto of (\d+) s/, '1 s', '$ s'],
       [
         zone + catalogue.replace('[tikv]', '[tikv], available: 2'),
@@ -161,7 +161,7 @@ describe('design', () => {
       ).result;
       assert.match(
         instead.join(' '),
-        /^With three zones in `sites` and a budget of \d+ USD\/month \(`objectives\.budget`\), [^.]*\.$/,
+        /^With three zones in `sites` and a higher budget \(`objectives\.budget: \d+ USD\/month`\), [^.]*\.$/,
       );
     });
   });

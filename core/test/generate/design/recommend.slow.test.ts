@@ -148,7 +148,7 @@ describe('the recommended design', () => {
     const [best, cheapest] = shownDesigns(result);
     assert.ok(best && cheapest && best.costPerMonth <= enough - 100 && best.holds > cheapest.holds);
     assert.match(result.outcome.headline, / PD are only [67]\d % likely to be large enough$/);
-    assert.match(result.instead.join(), new RegExp(`^With a budget of ${Math.ceil(enough)} USD`));
+    assert.match(result.instead.join(), new RegExp(`^With a higher budget .*: ${Math.ceil(enough)} USD`));
   });
 
   it('comes before the safer design, which has at least as much room', () => {

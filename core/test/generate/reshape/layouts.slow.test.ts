@@ -30,7 +30,7 @@ function outcomeOf(files: Files, edits: string) {
   // Another test has the sentence on new sites, which most layouts have.
   const caveats = caveatsOf(after.result)
     .map((one) => render(one, 'en'))
-    .filter((text) => !text.startsWith('The figures count'));
+    .filter((text) => !text.startsWith('The proposal uses'));
   // These clusters have no objective, so two cities always end with the caveat that asks for one.
   if (/two-cities(?!.*layout)/.test(edits))
     assert.match(caveats.pop() ?? '', /`set objectives\.survive=\w+`/);

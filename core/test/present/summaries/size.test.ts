@@ -77,7 +77,7 @@ describe('the first screen of size', () => {
   // biome-ignore format: a table
   for (const [what, plan, more, ids] of [
     ['a tick', `workload: { sizeOnDisk: 1 TB, qps: 500 }\n${hardware}`, '', 'headroom | limit | '],
-    ['full disks', `workload: { sizeOnDisk: 5.5 TB, qps: 500 }\n${hardware}`, '', 'shortage | storage disk-limit arithmetic | check-disks option option'],
+    ['full disks', `workload: { sizeOnDisk: 5.5 TB, qps: 500 }\n${hardware}`, '', 'shortage | storage disk-limit arithmetic | option option'],
     ['a guessed CPU', `workload: { sizeOnDisk: 1 TB, qps: 12k }\n${hardware}`, '', 'guess shortage | arithmetic | measure-guess option option'],
     ['a large cache', `workload: { sizeOnDisk: 1 TB, qps: 500 }\n${hardware}`, cache, 'memory-full | memory-need | option'],
     ['unknown disks', 'workload: { sizeOnDisk: 2 TB }', '', 'unknown | storage | state-disks'],
@@ -240,7 +240,7 @@ describe('the first screen of size', () => {
     const { why, todo } = summaryOf(plan, engine);
     assert.match(why.map(({ text }) => text).join(' '), /in-memory engine takes 36 GiB/);
     assert.ok(why.every(({ text }) => !text.includes('CPU')));
-    assert.match(todo[0]?.text ?? '', /^Lower the caches and memory limits\. .* go to the disks\.$/);
+    assert.match(todo[0]?.text ?? '', /^Shrink TiKV’s caches\. .* go to the disks\.$/);
     assert.match(todo[1]?.text ?? '', /If a measurement confirms it, add 1 TiDB\.$/);
   });
 

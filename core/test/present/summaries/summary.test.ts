@@ -48,28 +48,28 @@ const rowsOf = ({ table }: Summary) =>
   table?.rows.map((row) => row.map((cell) => toValue(cell).text).join(' | '));
 
 describe('the summary of survive', () => {
-  const cases: readonly (readonly [name: string, Setup, rows: string[], next: string])[] = [
+  const cases: readonly (readonly [name: string, Setup, rows: string[], next: string | undefined])[] = [
     [
       'three zones',
       { isolation: 'zone' },
       [
         'one host | ✓ stays up | ✓ automatic | ',
-        'one zone | ✓ stays up | – waits for the zone | ',
+        'one zone | ✓ stays up | – waits until the zone is back | ',
         'two hosts | ✕ outage: PD loses its majority | ✕ impossible | h10 (z1) + h20 (z2)',
         'two TiKV hosts | ✕ 25 % of data down | ✕ impossible | h10 (z1) + h21 (z2)',
       ],
-      'regionwise simulate shop.yaml --fail zone=z1',
+      undefined,
     ],
     [
       'servers without a zone',
       { isApart: true, isolation: 'zone' },
       [
         'one host | ✓ stays up | ✓ automatic | ',
-        'one zone | ? probably stays up | – waits for the zone | ',
+        'one zone | ? probably stays up | – waits until the zone is back | ',
         'two hosts | ✕ outage: PD loses its majority | ✕ impossible | 10.0.1.99 + 10.0.2.99',
         'two TiKV hosts | ✕ 25 % of data down | ✕ impossible | ',
       ],
-      'Add the zone of 3 PD and 3 TiDB to the plan file, as labels of their hosts.',
+      'Add the zone of 3 PD and 3 TiDB to the plan file, as labels under `hosts`.',
     ],
   ];
   for (const [name, setup, rows, next] of cases) {
@@ -81,13 +81,43 @@ describe('the summary of survive', () => {
   }
 
   it('names the same cluster in its commands, and gives check no --cluster', () => {
-    const result = resultOf(survive(filesOf({})));
+    const passed = resultOf(survive(filesOf({})));
+    const result = { ...passed, outcome: { ...passed.outcome, status: 'warning' as const } };
     const input = ['my files', '--cluster', 'shop'];
     const command = (more: object) =>
       composeScreen(surviveSummary({ ...result, ...more }, { language, input }), language, 'first').todo[0]
         ?.step?.commands;
     assert.deepEqual(command({}), ["regionwise simulate 'my files' --cluster shop --fail zone=z1"]);
     assert.deepEqual(command({ errors: 2 }), ["regionwise check 'my files'"]);
+  });
+});
+
+describe('the first screen of survive', () => {
+  const result = resultOf(survive(filesOf({})));
+  const screenFor = (extent: 'first' | 'all', decided: Partial<typeof result.outcome> = {}) =>
+    composeScreen(
+      surviveSummary({ ...result, outcome: { ...result.outcome, statements: [], ...decided } }, { language }),
+      language,
+      extent,
+    );
+
+  it('has an unchecked load as a row, and --all has it as an assumption', () => {
+    const partOfLoad = (extent: 'first' | 'all') => {
+      const screen = screenFor(extent, result.outcome);
+      return (['figures', 'assumed'] as const).filter((part) =>
+        screen[part].some(({ topic }) => topic === 'load:assumed'),
+      );
+    };
+    assert.deepEqual([partOfLoad('first'), partOfLoad('all')], [['figures'], ['assumed']]);
+  });
+
+  it('explains a headline that a shared condition gives', () => {
+    const ofFiles = screenFor('first', { status: 'warning', decidedBy: 'files' });
+    const ofReplicas = screenFor('first', { status: 'warning', decidedBy: 'replicas' });
+    assert.deepEqual(
+      [ofFiles.reason, ofReplicas.reason, ofReplicas.todo].map((lines) => lines.map(({ id }) => id)),
+      [['error-doubt'], ['short'], ['mend-short']],
+    );
   });
 });
 

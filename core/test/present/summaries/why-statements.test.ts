@@ -53,6 +53,17 @@ describe('the statements of why', () => {
       for (const id of waiting) assert.ok(all.includes(id), id);
     });
 
+  for (const [leaders, figure] of [
+    [0, '0'],
+    [12, '0 to 12'],
+  ] as const)
+    it(`count and name both stores that lead ${figure} Regions`, () => {
+      const odd = [store(3, 'Up', { leader_count: leaders }), store(4, 'Up', { leader_count: 0 })];
+      const { result, lines } = screenOf([...usual, ...odd], 'first');
+      assert.equal(result.outcome.headline, `2 stores lead ${figure} Regions each, and the others about 450`);
+      assert.equal(lines.at(-1)?.text, 'This applies to the stores 10.0.3.1:20160 and 10.0.4.1:20160.');
+    });
+
   it('never say that PD can place every replica beside missing ones', () => {
     const { result, lines } = screenOf([store(1), store(2), store(3, 'Up', { region_count: 600 })], 'all');
     assert.match(result.outcome.headline, /missing/);

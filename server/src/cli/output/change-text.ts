@@ -1,6 +1,14 @@
 import { punctuation, sanitizeLine, translate } from '#core/base';
 import type { ChangeResult, ChangeStep } from '#core/model';
-import { changeHeadings, changeSummary, nextBlock, pasteBlocks, stepFacts } from '#core/present';
+import {
+  changeHeadings,
+  changeSummary,
+  listedRisks,
+  nextBlock,
+  pasteBlocks,
+  refusalActions,
+  stepFacts,
+} from '#core/present';
 import type { PrintOptions } from './check-text';
 import { summaryHead, summaryText } from './summary-text';
 
@@ -33,19 +41,13 @@ export function changeText(result: ChangeResult, { style, language }: PrintOptio
       ? []
       : ['', style.strong(`${labelOf('undo')}${colon}${stepNumber}. ${title}`), ...parts.flat()];
   };
-  const summary = changeSummary(result, language);
+  const overview = changeSummary(result, language);
+  const summary = { ...overview, statements: [...overview.statements, ...refusalActions(result)] };
   const print = { style, language, all: true };
   const head = summaryHead(summary, print);
   const lines = [
     head.trimEnd(),
-    ...result.refused.flatMap(({ subject, reason, instead }, index) => [
-      '',
-      style.bad(labelOf('refused') + colon + sanitizeLine(subject)),
-      // The first reason stands below the headline.
-      ...(index === 0 ? [] : [`   ${reason}`]),
-      labelledLine(labelOf('instead'), instead),
-    ]),
-    ...titledList(labelOf('risks'), result.risks),
+    ...titledList(labelOf('risks'), listedRisks(result)),
     ...summaryText(summary, print).slice(head.length).split('\n').slice(0, -1),
     ...(result.setup.length === 0 ? [] : ['', style.strong(labelOf('setup')), '', ...result.setup]),
     ...result.steps.flatMap((step) => [

@@ -23,7 +23,7 @@ export function fittedTable(table: Table, print: PrintOptions, screenColumns = s
     columns = columns.with(index, { ...column, title: column.narrow?.text ?? column.title });
     rows = rows.map((row) => row.map((cell, at) => (at === index ? narrowCell(toValue(cell)) : cell)));
   }
-  const below = sentences.join(punctuation(print.language).sentence);
+  const below = [...new Set(sentences)].filter(Boolean).join(punctuation(print.language).sentence);
   return [
     ...wrappedTable({ columns, rows }, print, screenColumns),
     ...(below ? wrapped(sanitizeLine(below), screenColumns - 2).map((line) => `  ${line}`) : []),

@@ -124,7 +124,7 @@ describe('language server: What if', () => {
       stage: 'plan',
     });
     // The disks are 55 % full, and pass the 65 % that a repair allows within the year.
-    assert.match(textOf(plan.html), /^▲ Lower the caches .* add 3 TiKV (?:by \d+|before) \w+ \d{4}/);
+    assert.match(textOf(plan.html), /^▲ Shrink TiKV’s caches.* add 3 TiKV (?:by \d+|before) \w+ \d{4}/);
     assert.equal(await hasHeadline({ wanted: { tikv: 9 }, stage: 'verdict' }), true);
   });
 

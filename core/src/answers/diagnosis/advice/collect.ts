@@ -128,7 +128,11 @@ function kubectlCommands(target: CommandTarget): DumpCommand[] {
 /** Returns the step that saves where the Pods run. */
 export function locationStep(target: CommandTarget) {
   return {
-    title: message(tr('Save where the Pods run, and ask again with both files.')),
+    title: message(
+      tr(
+        'Save the lists of the Pods and of the Nodes, which show where the Pods run. Then ask again with both files.',
+      ),
+    ),
     commands: [
       saveInOneCommand('pods.txt', [podsCommand(target)], '^NAME'),
       saveInOneCommand('nodes.txt', ['kubectl get nodes --show-labels'], '^NAME'),

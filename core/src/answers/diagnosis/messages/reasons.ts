@@ -1,7 +1,7 @@
 /** Explains why PD cannot repair a Region, in a sentence with the figures and the remedy. */
 
-import { type Message, message, type Template, tr, wordingKey } from '../../../base/messages/message';
-import { joined, listOf } from '../../../base/messages/punctuation';
+import { type Message, message, type Template, tr } from '../../../base/messages/message';
+import { abbreviatedList } from '../../../base/messages/name-lists';
 import { matchesConstraints } from '../../../engines/placement/label-constraint';
 import type { Explainer } from '../explainer';
 import type { BlockedNeed, BlockReason } from '../region-need';
@@ -10,10 +10,10 @@ import { checkerFailureMessages } from './failures';
 
 const messages = {
   noTarget: tr(
-    'PD finds no store for a replica of the rule {rule}. It rejects store {stores}, because {why}.',
+    'PD finds no store for a new replica under the rule {rule}. It rejects store {store}, because {why}.',
   ),
   noTargets: tr(
-    'PD finds no store for a replica of the rule {rule}, and rejects the stores {stores}. It rejects the first because {why}.',
+    'PD finds no store for a new replica under the rule {rule}. It rejects store {store}, because {why}. It also rejects {others}.',
   ),
   nobodyFits: tr(
     'The rule {rule} needs {count} stores with {constraints}, and {found} of {all} fit. Give more stores such labels, or change the rule.',
@@ -22,15 +22,14 @@ const messages = {
     'The rule {rule} needs {count} stores, and may use {found} of {all}. The others have exclusive labels that it does not name.',
   ),
   fittingHaveOne: tr(
-    'All stores that fit the rule {rule} ({constraints}) already have a replica of the Region. It needs another such store.',
+    'All stores that fit the rule {rule} ({constraints}) already have a replica of the same Region. For a new replica, PD needs another store with such labels.',
   ),
   failed: tr('PD cannot create the operator, because {why}.'),
-  andMore: tr('{stores} and {count} more'),
   replication: tr('max-replicas'),
 };
 
-/** The maximum number of stores that a sentence names. For further stores, it gives only their number. */
-const maxNamedStores = 3;
+/** A sentence names so many rejected stores beside the first, and counts the rest. */
+const maxOtherStores = 2;
 
 /**
  * Returns the sentence for a blocked Region. `blocked.stores` are the stores that could take the peer if
@@ -64,33 +63,24 @@ export function reasonMessage(blocked: BlockedNeed, explainer: Explainer): Messa
       all: allStores.length,
     });
   }
-  const sentences = stores.map(({ refusals }) => {
-    const refusal = refusals.find(({ code }) => code === reason);
-    return refusal === undefined ? '' : explainer.refusal(refusal).sentence;
-  });
-  const [why = ''] = sentences;
-  if (why === '') return message(plainReasons.unexplained);
-  const key = wordingKey(why);
-  // The message quotes only the first store's sentence, so it names only the stores that have the same sentence.
-  const namedStores = stores
-    .filter((_, index) => wordingKey(sentences[index] ?? '') === key)
-    .slice(0, maxNamedStores);
-  const names = namedStores.map(({ storeId }) => explainer.nameOf(storeId));
-  const otherCount = stores.length - namedStores.length;
-  return message(stores.length === 1 ? messages.noTarget : messages.noTargets, {
+  const [first, ...others] = stores;
+  const refusal = first?.refusals.find(({ code }) => code === reason);
+  if (first === undefined || refusal === undefined) return message(plainReasons.unexplained);
+  return message(others.length === 0 ? messages.noTarget : messages.noTargets, {
     rule: rule === undefined ? message(messages.replication) : ruleName(rule),
-    stores:
-      otherCount === 0
-        ? listOf(names)
-        : message(messages.andMore, { stores: joined(names, 'comma'), count: otherCount }),
-    why,
+    store: explainer.nameOf(first.storeId),
+    why: explainer.refusal(refusal).sentence,
+    others: abbreviatedList(
+      others.map(({ storeId }) => explainer.nameOf(storeId)),
+      maxOtherStores,
+    ),
   });
 }
 
 /** The messages for the reasons that need no figures. */
 export const plainReasons = {
   'every-store-has-one': tr(
-    'Every store already has a replica of the Region. Another replica needs another store.',
+    'PD needs another store for a new replica, because every usable store already has a replica of the same Region.',
   ),
   'no-leader': tr(
     'PD cannot repair a Region without a quorum. Bring its stores back, or use unsafe recovery if they are gone for good.',
@@ -100,7 +90,7 @@ export const plainReasons = {
   ),
   halted: tr('Scheduling is halted (schedule.halt-scheduling), so PD makes no operator at all.'),
   'no-pd': tr('PD has lost its majority, so it makes no operators, however much room there is.'),
-  'replica-limit-zero': tr('PD’s replica-schedule-limit is 0, so its checkers repair nothing.'),
+  'replica-limit-zero': tr('PD’s replica-schedule-limit is 0, so PD repairs no Region.'),
   'not-down-long-enough': tr(
     'A peer is down. PD replaces it only after its store has been silent for max-store-down-time.',
   ),

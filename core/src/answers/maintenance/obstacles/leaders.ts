@@ -42,7 +42,7 @@ const cures = {
   ),
   paused: tr('Resume evict-leader-scheduler before you begin.'),
   rejected: tr(
-    'To avoid the election, let {labels} have leaders during the work. Afterwards, run the same with `set` in place of `delete`.',
+    'To avoid the election, allow leaders on the stores with {labels} during the work. Afterwards, run the same command with `set` in place of `delete`.',
   ),
   granted: tr('Remove grant-leader-scheduler first, and ask again.'),
 };

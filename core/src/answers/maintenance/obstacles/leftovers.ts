@@ -20,7 +20,7 @@ const messages = {
   evicted: tr('the leaders of {names} are evicted'),
   severalEvicted: tr('the leaders of {count} stores are evicted'),
   suspect: tr(
-    'Somebody has evicted the leaders of {names}, perhaps for an unfinished wave or a failing disk.',
+    'Somebody has evicted the leaders of {names}. That may be left over from unfinished maintenance, or may point to a failing disk.',
   ),
   unknownStores: tr('the files do not name the store whose leaders PD evicts'),
   noRestart: tr('TiDB Operator would not start the Pod again, because it is paused'),
@@ -30,14 +30,16 @@ const messages = {
 };
 
 const steps = {
-  evictionStays: tr('The steps leave the eviction of {names} in place.'),
+  evictionStays: tr('These steps do not end the eviction of leaders from {names}.'),
   evictionEnds: tr(
     'TiDB Operator 2 ends the eviction of {names} when it restarts the Pod, so add it again if you need it.',
   ),
-  endEviction: tr('If an earlier job left it, end it once the store has caught up:'),
+  endEviction: tr(
+    'If the eviction is left over from earlier maintenance, end it once the store has caught up:',
+  ),
   listEvicted: tr('Save this output as evict-leader.json beside the other output of pd-ctl, and ask again.'),
   downTime: tr(
-    'PD’s max-store-down-time is {value}, not the {written} of the files, which delays every repair. If an earlier job left that, set it back after the work:',
+    'PD’s max-store-down-time is {value}, but the files say {written}. The higher value delays every repair. If it is left over from earlier maintenance, set it back after your work:',
   ),
   pause: tr(
     'TiDB Operator is paused already, so it replaces no failed Pod. If an earlier job left that, resume it after the work.',

@@ -99,11 +99,11 @@ export function useHeadings(rows: readonly FleetUse[]): Message[] {
 
 const comparisons = {
   inMonth: tr('In {when}, {clause}'),
-  disks: tr('The data would fill the fullest disk to {uses}.'),
+  disks: tr('The fullest {name} would need {uses}.'),
   overfull: tr('The data does not fit on the disks with {nodes}.'),
-  repaired: tr('Repairing a lost {lost} would fill the other disks to {uses}.'),
-  repairedWithin: tr('Repairing a lost {lost} would fill the other disks of its {level} to {uses}.'),
-  repairedMean: tr('Repairing a lost {lost} would fill the other disks to an average of {uses}.'),
+  repaired: tr('To repair a lost {lost}, a remaining {name} would need {uses}.'),
+  repairedWithin: tr('To repair a lost {lost}, a remaining {name} in the same {level} would need {uses}.'),
+  repairedMean: tr('To repair a lost {lost}, each remaining {name} would need an average of {uses}.'),
   load: tr('The busiest {name} would need {uses}.'),
   afterLoss: tr('After the loss of one {lost}, the busiest {name} would need {uses}.'),
   ofResource: tr('{use} of its {resource}'),
@@ -115,7 +115,7 @@ const comparisons = {
   both: tr('{first}, and {second}'),
   before: tr('{use} with {nodes}'),
   limit: tr('The limit is {limit}.'),
-  mostFill: tr('Data may fill {limit} of a disk.'),
+  mostFill: tr('Only {limit} of a disk is available for data.'),
   restore: tr('A restore would take {first}, and {second}. The goal is {goal}.'),
 };
 
@@ -149,7 +149,7 @@ export function comparingSentence(
       const share = resource === 'regions' ? printRegions(row.use) : printShare(row.use, 'rough');
       // The first share says what it measures.
       const use =
-        index > 0 || resource === 'disk-space'
+        index > 0
           ? share
           : message(resource === 'regions' ? comparisons.ofRegions : comparisons.ofResource, {
               use: share,

@@ -17,7 +17,7 @@ const messages = {
   ),
   alsoGc: tr('Also check with `pd-ctl service-gc-safepoint` that GC advances.'),
   gc: tr(
-    'Before you buy, check with `pd-ctl service-gc-safepoint` that GC advances. Old versions take space.',
+    'Before you buy, check with `pd-ctl service-gc-safepoint` that GC advances. If it is stalled, old versions of rows take up disk space.',
   ),
   both: tr(
     'Before you buy, look for space to free. Find other files on the disks with `du`, and check with `pd-ctl service-gc-safepoint` that GC is not stalled.',

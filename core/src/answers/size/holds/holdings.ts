@@ -33,13 +33,13 @@ import { askingWords, exhaustedWords, type HoldingWords, sharedWords } from './w
 
 const messages = {
   setsQps: tr(
-    '{name}’s {resource} sets the QPS. Expect {low} with heavy queries, and {high} with simple ones.',
+    '{name}’s {resource} limits the QPS. Expect {low} QPS with heavy queries, and {high} with simple ones.',
   ),
   setsQpsFromNone: tr(
-    '{name}’s {resource} sets the QPS. Expect {high} with simple queries. At the worst estimate, {scarce} runs out and leaves no room for queries.',
+    '{name}’s {resource} limits the QPS. Expect {high} QPS with simple queries. At the worst estimate, {scarce} runs out and leaves no room for queries.',
   ),
   scarce: tr('{name}’s {resource}'),
-  setsExactQps: tr('{name}’s {resource} sets the QPS.'),
+  setsExactQps: tr('{name}’s {resource} limits the QPS.'),
   onDisk: tr('{bytes} on disk'),
   holds: tr('Room for {amount}'),
   fits: tr('Fits {amount}'),

@@ -16,7 +16,9 @@ import { namesOf } from './arithmetic';
 
 const messages = {
   resource: tr('{name}’s {resource} sets the limit, before TiKV’s disks are full.'),
-  whole: tr('Each store holds all the data, so no room is kept to rebuild a lost store.'),
+  whole: tr(
+    'Each store already holds all the data, so PD has nowhere to rebuild a lost store and needs no room for that.',
+  ),
   even: tr('All disks fill evenly up to their limit, and no room is kept for a repair.'),
   noQuorum: tr(
     'With fewer than three replicas, PD cannot rebuild a lost store, so no room is kept for that.',

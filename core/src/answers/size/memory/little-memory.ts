@@ -12,7 +12,7 @@ import { memoryOf } from '../../../model/sizing/hardware';
 
 const messages = {
   one: tr(
-    '{name} has {bytes} of memory, but TiDB recommends {test} even for tests, and {production} for production.',
+    '{name} has {bytes} of memory, but the documentation recommends {test} even for tests, and {production} for production.',
   ),
   several: tr('TiDB recommends more memory even for tests: {roles}.'),
   role: tr('{test} for {name} (has {bytes})'),

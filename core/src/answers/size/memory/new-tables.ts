@@ -15,7 +15,7 @@ import { sheetUnder } from '../../../model/sizing/tables/other-limits';
 
 const messages = {
   peak: tr(
-    'PD is assumed to merge the Regions of small tables, but a new table keeps its own for at least {wait}. If all are created or restored at once, each TiKV peaks at about {count} Regions, {memory}.',
+    'PD is assumed to merge the Regions of small tables, but a new table keeps its own Region for at least {wait}. If all tables are created or restored at once, each TiKV peaks at about {count} Regions, {memory}.',
   ),
   more: tr('which take {more} more memory'),
   fits: tr('and needs {needed} of its {total} of memory'),

@@ -13,9 +13,9 @@ import { knownCosts, listedOffers } from './machines';
 const messages = {
   own: tr('The prices come from the plan file.'),
   noRole: tr('The cost of the whole cluster is unknown until you also set {keys}.'),
-  list: tr('{cloud} list prices for {region}, on demand, as of {date}.'),
+  list: tr('The costs are {cloud} list prices for {region}, on demand, as of {date}.'),
   discounted: tr(
-    '{cloud} list prices for {region}, on demand with the discount for a full month, as of {date}.',
+    'The costs are {cloud} list prices for {region}, on demand with the discount for a full month, as of {date}.',
   ),
   overridden: tr('Where the plan file states a price, that one is used.'),
   unknownDisks: tr('Disks of unknown size are not included.'),

@@ -17,7 +17,7 @@ import { fillGrowthOf, statedFillOf } from '../../../model/sizing/measured/state
 import type { Order } from '../order';
 
 const messages = {
-  passed: tr('The deadline passed on {day}, by an estimate. Measure again, and update the plan file.'),
+  passed: tr('By this estimate, the deadline passed on {day}. Measure again, and update the plan file.'),
   sentence: tr('The files give {amounts}.'),
   stated: tr('{stated} on {day}'),
   both: tr('{stated} on {day}, which growth brings to about {expected} today'),

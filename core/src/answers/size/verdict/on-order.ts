@@ -20,7 +20,7 @@ const messages = {
   nodes: tr('{more} {name}'),
   newNodes: tr('the {more} new {name}'),
   notEnough: { ...tr('{order}. You need more capacity later'), short: verbatim('{order}') },
-  due: tr('The files have {nodes} on order, with placeholder addresses. The running nodes need them {due}.'),
+  due: tr('The files have {nodes} on order, with placeholder addresses. You need these new nodes {due}.'),
   undated: tr(
     'The files have {nodes} on order, with placeholder addresses. This answer counts them, but they do not run yet.',
   ),

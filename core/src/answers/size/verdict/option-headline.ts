@@ -14,6 +14,7 @@ import { orderHeadlines, orderText } from './order-headline';
 const words = {
   disk: tr('larger disks'),
   diskAndRegions: tr('larger disks and larger Regions'),
+  diskAndRegionsInList: tr('larger disks, larger Regions'),
   cpu: tr('more cores'),
   memory: tr('more memory'),
   speed: tr('faster disks'),
@@ -92,14 +93,15 @@ export function optionTitles(
   const [needs, needsMore] = hasSubject
     ? [messages.youNeed, messages.youNeedMore]
     : [messages.needs, messages.needsMore];
+  const what = wordsFor(option);
   const summary = message(addsNodes ? needsMore : needs, {
-    what: message(wordsFor(option)),
+    what: message(addsNodes && what === words.diskAndRegions ? words.diskAndRegionsInList : what),
   });
   const [first] = option.kind === 'machines' && !addsNodes ? option.purchases : [];
   const hasLeadTime = first !== undefined && first.daysToOrder < first.daysLeft;
   return [
     hasLeadTime
-      ? message(messages.alsoShort, { order: orderText(message(wordsFor(option)), first, today) })
+      ? message(messages.alsoShort, { order: orderText(message(what), first, today) })
       : datedOption(summary, option, orders, today),
     summary,
   ];

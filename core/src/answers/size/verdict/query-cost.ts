@@ -40,8 +40,8 @@ const messages = {
   brief: tr('a query takes about {time}'),
   count: tr('{count} {name}'),
   ifCached: tr('{time} with cached prepared statements'),
-  order: tr('The count rests on the guess that a query takes {times}.'),
-  fewer: tr('With cached prepared statements, {nodes} of today’s size would do.'),
+  order: tr('The number of nodes rests on the guess that the CPU time of a query is {times}.'),
+  fewer: tr('With cached prepared statements, {nodes} of today’s size would be enough.'),
   same: tr('Cached prepared statements would not lower the count.'),
 };
 

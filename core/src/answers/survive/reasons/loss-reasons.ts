@@ -23,7 +23,7 @@ const effects = {
   tiflash: tr(
     'Without {domain}, TiFlash lacks replicas or nodes that its queries need. TiKV goes on serving.',
   ),
-  busy: tr('The other nodes take over the work of {domain}, and have little reserve left.'),
+  busy: tr('The other nodes take over the work of {domain}, and then have little headroom left.'),
   'no-room': tr('PD fills no disk beyond {limit}, so it cannot rebuild all replicas of {domain}.'),
   'fills-disk': tr('Rebuilding the replicas of {domain} fills another disk to {limit}, which is PD’s limit.'),
   'repair-off': tr(
@@ -33,14 +33,14 @@ const effects = {
   unlocated: tr('It is unknown in which {level} the {roles} nodes are.'),
   noPd: tr('The cluster also needs a majority of PD, and that could not be checked.'),
   unnamedZones: tr('The files do not say which zones the Kubernetes Nodes are in.'),
-  unproved: tr('The files do not show whether that is so.'),
+  unproved: tr('The files do not show whether this condition is met.'),
 };
 
 const causes = {
   together: tr('Some Regions have most or all of their replicas in {domain}.'),
   tooMany: tr('Some Regions have too many replicas in {domain} to keep a majority without it.'),
   ownRules: tr(
-    'The worst hit is the data under the placement rules of {names}, which put too many of its replicas in {domain}.',
+    'The placement rules of {names} put too many replicas in {domain}, so their data suffers most.',
   ),
 };
 

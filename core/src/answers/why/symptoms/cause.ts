@@ -60,6 +60,11 @@ export interface Symptom<F extends StoreField = StoreField> {
     store: StoreWith<NoInfer<F>>,
     name: string,
   ) => Message;
+  /**
+   * The headline for several stores. It gets their number as `stores`, and the arguments of `describe`. Those become a
+   * range from the store with the lowest `figure` to that with the highest.
+   */
+  readonly several?: { readonly words: Template; readonly figure: (store: StoreWith<NoInfer<F>>) => number };
   /** The same words without the store, for a hint on its line. They get the arguments of `describe`. */
   readonly unnamed?: Template;
   /** The possible causes, the likeliest first. */

@@ -57,7 +57,7 @@ export const highDiskUse = symptomOf({
           .slice(0, 1)
       : [],
   describe: (_, store) =>
-    message(tr('The disks use up to {used} for {size} of Regions'), {
+    message(tr('Stores use as much as {used} of disk for {size} of Regions'), {
       used: printBytes(store.capacityBytes - store.availableBytes, 'binary'),
       size: printBytes(store.regionSizeMib * mib, 'binary'),
     }),

@@ -18,6 +18,14 @@ export const unnamedLeaders = {
   short: trAs('hint', 'leads {count} Regions'),
 };
 
+export const severalLeaders = {
+  words: {
+    ...tr('{stores} stores lead {count} Regions each, and the others about {usual}'),
+    short: tr('{stores} stores lead {count} Regions each'),
+  },
+  figure: figures.leaders,
+};
+
 /** Words how many leaders a store has, beside the usual number. */
 export const describeLeaders: Symptom<'leaderCount'>['describe'] = (evidence, store, name) =>
   message(
@@ -44,6 +52,7 @@ export const fewLeaders = symptomOf({
     );
   },
   describe: describeLeaders,
+  several: severalLeaders,
   unnamed: unnamedLeaders,
   causes: [
     leaderScheduler('evict-leader'),

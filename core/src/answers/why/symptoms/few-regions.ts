@@ -51,6 +51,13 @@ export const fewRegions = symptomOf({
         usual: printNumber(evidence.median(figures.regions)),
       },
     ),
+  several: {
+    words: {
+      ...tr('{stores} stores have {count} Regions each, and the others about {usual}'),
+      short: tr('{stores} stores have {count} Regions each'),
+    },
+    figure: figures.regions,
+  },
   unnamed: {
     ...trAs('hint', 'has {count} Regions, and the others about {usual}'),
     short: trAs('hint', 'has {count} Regions'),

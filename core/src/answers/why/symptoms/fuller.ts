@@ -46,6 +46,13 @@ export const fuller = symptomOf({
         usual: printShare(evidence.median(figures.fill, 'lower'), 'rough'),
       },
     ),
+  several: {
+    words: {
+      ...tr('{stores} stores are {share} full, and the others about {usual}'),
+      short: tr('{stores} stores are {share} full'),
+    },
+    figure: figures.fill,
+  },
   unnamed: {
     ...trAs('hint', 'is {share} full, and the others about {usual}'),
     short: trAs('hint', 'is {share} full'),

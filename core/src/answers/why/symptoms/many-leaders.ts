@@ -1,7 +1,7 @@
 import { leastGap, symptomOf } from './cause';
 import { leaderRule, leaderScheduler, leadersBySize } from './causes/leaders';
 import { balancerOff, halted, hiddenPause, limitZero, storeWeight } from './causes/scheduling';
-import { describeLeaders, unnamedLeaders } from './few-leaders';
+import { describeLeaders, severalLeaders, unnamedLeaders } from './few-leaders';
 import { figures } from './fields';
 
 /** A store has over twice the usual leaders. */
@@ -14,6 +14,7 @@ export const manyLeaders = symptomOf({
     return evidence.up.filter(({ leaderCount }) => leaderCount > Math.max(2 * usual, usual + leastGap));
   },
   describe: describeLeaders,
+  several: severalLeaders,
   unnamed: unnamedLeaders,
   causes: [
     storeWeight('leader'),

@@ -2,6 +2,7 @@ import { message, tr, trAs } from '../../../base/messages/message';
 import { printNumber } from '../../../base/units/print';
 import { symptomOf } from './cause';
 import { repairCauses } from './causes/repairs';
+import { figures } from './fields';
 
 /** A store is Offline, and still has replicas. */
 export const notLeaving = symptomOf({
@@ -15,6 +16,10 @@ export const notLeaving = symptomOf({
       name,
       count: printNumber(store.regionCount),
     }),
+  several: {
+    words: tr('{stores} stores are leaving, but still have {count} Regions each'),
+    figure: figures.regions,
+  },
   unnamed: trAs('hint', 'is leaving, but still has {count} Regions'),
   causes: repairCauses,
 });

@@ -18,10 +18,10 @@ const messages = {
   lacksMany: tr('Cannot tell, because the list of stores lacks some figures'),
   notCompared: tr('The stores were not compared by {fields}.'),
   noLoad: tr(
-    'A list of stores shows no load. If one store has a high CPU, look for hot Regions with `pd-ctl hot read` and `pd-ctl hot write`, or in TiDB Dashboard’s Key Visualizer.',
+    'The load was not checked, because a list of stores does not include it. If one store has a high CPU, look for hot Regions with `pd-ctl hot read` and `pd-ctl hot write`, or in TiDB Dashboard’s Key Visualizer.',
   ),
   noSettings: tr(
-    'PD’s settings and schedulers were not seen.<cli> To check them too, run `regionwise why --pd URL`.</cli>',
+    'The input does not include PD’s settings and schedulers, so they were not checked.<cli> To check them too, run `regionwise why --pd URL`.</cli>',
   ),
 };
 

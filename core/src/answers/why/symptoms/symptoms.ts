@@ -1,6 +1,6 @@
 /** Compares the stores of a dump, and adds what is odd to the answer of `why`. */
 
-import { type Message, message, tr } from '../../../base/messages/message';
+import { type Message, message, tr, wordingKey } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
 import { labelValue } from '../../../engines/placement/store/label';
 import { isMachineLevel } from '../../../input/cluster/level-names';
@@ -45,6 +45,7 @@ const allSymptoms: readonly Symptom[] = [
 ];
 
 const messages = {
+  range: tr('{low} to {high}'),
   byDesign: tr('{symptom}, as expected'),
   likelyByDesign: tr('{symptom}, perhaps by design'),
   estimatedScores: tr(
@@ -69,10 +70,7 @@ export function withSymptoms(modelled: Unrendered<WhyResult>, evidence: Evidence
   const lacked = evidence.lacking(['nodeState', ...allSymptoms.flatMap(({ fields }) => fields)]);
   if (worst === undefined) return { ...withNothingOdd(answer, evidence, lacked), symptoms: [] };
   const found = { symptoms: sightings.map(({ result }) => result), compared: comparedStores(evidence) };
-  // The name of a Pod can be too long for a headline.
-  const headlines = [evidence.addressOf(worst.store), String(worst.store.id)].map((name) =>
-    worst.symptom.describe(evidence, worst.store, name),
-  );
+  const headlines = headlinesOf(worst, sightings, evidence);
   if (isHarmless(worst.result)) {
     // A missing field may hide another symptom, or a harmful cause beside the harmless one.
     const open = [...lacked, ...sightings.flatMap((sighting) => fieldsForHarm(sighting, evidence))];
@@ -106,6 +104,27 @@ export function withSymptoms(modelled: Unrendered<WhyResult>, evidence: Evidence
     ),
     next: keepsSteps ? answer.next : stepsFirst(stepsFor(worst, evidence), answer.next),
   };
+}
+
+/** Returns the wordings of the worst symptom, the longest first. They count all stores that have it. */
+function headlinesOf(worst: Sighting, sightings: readonly Sighting[], evidence: Evidence): Message[] {
+  const { describe, several } = worst.symptom;
+  const stores = sightings.flatMap(({ symptom, store, result }) =>
+    symptom === worst.symptom && isHarmless(result) === isHarmless(worst.result) ? store : [],
+  );
+  // The name of a Pod can be too long for a headline.
+  if (several === undefined || stores.length === 1)
+    return [evidence.addressOf(worst.store), String(worst.store.id)].map((name) =>
+      describe(evidence, worst.store, name),
+    );
+  const sorted = stores.toSorted((a, b) => several.figure(a) - several.figure(b));
+  const argsAt = (index: number) => describe(evidence, sorted.at(index) ?? worst.store, '').args;
+  const args = Object.entries(argsAt(0)).map(([key, low]) => {
+    const high = argsAt(-1)[key] ?? low;
+    return [key, wordingKey(low) === wordingKey(high) ? low : message(messages.range, { low, high })];
+  });
+  const all = { ...Object.fromEntries(args), stores: stores.length };
+  return [several.words, several.words.short ?? several.words].map((words) => message(words, all));
 }
 
 /** Names the inputs of PD's scores for which the model of its schedulers has used defaults. */

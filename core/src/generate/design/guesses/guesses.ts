@@ -32,7 +32,7 @@ const messages = {
   state: tr('{sentence} If you know the real figure, set {key}.'),
   growth: tr('{sentence} To plan for growth, set {key}.'),
   saving: tr('{sentence} Measure it and set {key}, to pay up to {share} less.'),
-  trial: tr('{sentence} Measure it in a trial with real traffic, and set {key}.'),
+  trial: tr('{sentence} Measure this figure in a trial with real traffic, and set {key}.'),
   trialSaving: tr('{sentence} Measure it in a trial and set {key}, to pay up to {share} less.'),
   measure: tr('{sentence} Measure the CPU use before you buy, and set {key}.'),
 };

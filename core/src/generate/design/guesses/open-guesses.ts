@@ -103,7 +103,7 @@ const queryCostSentences = {
     'A query is assumed to take {mid} ms of {name}’s CPU. If your queries are heavy and take {high} ms, {effect}.',
   ),
   orCached: tr(
-    'A query is assumed to take {mid} ms of {name}’s CPU (a cached prepared statement takes only {ms} ms). If your queries are heavy and take {high} ms, {effect}.',
+    'A query is assumed to take {mid} ms of {name}’s CPU, which lies between a cached prepared statement ({ms} ms) and a heavy query ({high} ms). If your queries are heavy, {effect}.',
   ),
 };
 

@@ -20,13 +20,13 @@ import type { Wish } from '../wish';
 
 const messages = {
   dataAndQps: tr('{data} and {qps} QPS'),
-  growing: tr('{load}, with {horizon} months of growth'),
+  growing: tr('{load} at first, plus {horizon} months of growth'),
   carries: tr('The cluster carries {load}, and survives the loss of any one {level:term}.'),
   thenCarries: tr('The cluster then carries {load}, and survives the loss of any one {level:term}.'),
   carriesOnly: tr('The cluster carries {load}, but survives no failure.'),
   load: tr('The cluster carries {load}.'),
-  isFor: tr('The design is for {load}, and for the loss of any one {level:term}.'),
-  isForOnly: tr('The design is for {load}, and survives no failure.'),
+  isFor: tr('The design is meant to carry {load}, and to survive the loss of any one {level:term}.'),
+  isForOnly: tr('The design is meant to carry {load}, and survives no failure.'),
   shortage: tr(
     'If your data or load is larger than estimated, {name} is the first to run short of {resource}.',
   ),
@@ -39,9 +39,7 @@ const messages = {
     'In {horizon} months, the {name} that are left after the loss of a {level:term} use {share} of their {resource}.',
   ),
   restore: tr('The cluster needs many TiKV to restore a backup within `objectives.restore`.'),
-  fewestTidb: tr(
-    'One TiDB can serve the queries at their expected cost. The second takes over if the first fails.',
-  ),
+  fewestTidb: tr('One TiDB is enough for the expected load. The second takes over if the first fails.'),
   fewestTikv: tr('{replicas} replicas need at least {count} TiKV.'),
   theirDisks: tr('Their disks start about {share} full.'),
   disks: tr('The disks of the {count} TiKV start about {share} full.'),
@@ -147,7 +145,7 @@ export function countReasons({ options: { horizon } }: Wish, found: FoundDesign)
     fill !== undefined &&
       message(followsTextbook ? messages.textbookDisks : modelledDisks, {
         count,
-        share: printShare(fill, 'rough'),
+        share: printShare(Math.max(0.01, fill), 'rough'),
         limit: printMostShare(limit),
       }),
     laterFill > (fill ?? 1) + 0.01 &&

@@ -54,7 +54,7 @@ const messages = {
   connected: tr('from Threads_connected'),
   mostConnected: tr('from Max_used_connections'),
   mean: tr(
-    'One output gives only the mean since the server started, {qps} QPS. The peak is higher, so no QPS is written.',
+    'A single output of SHOW GLOBAL STATUS gives only the mean since the server started, {qps} QPS. The peak is higher, so the plan file gets no QPS.',
   ),
   replicas: tr('The reads of MySQL’s replicas are missing. If replicas serve queries, add their QPS.'),
   idle: tr('The server ran less than one query a second, so its load is not written.'),

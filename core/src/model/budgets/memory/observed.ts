@@ -53,13 +53,13 @@ const messages = {
     '{name} uses {observed} of memory, so near its limit of {limit} that it spends CPU on collecting garbage.',
   ),
   largest: tr(
-    'An estimated {bytes} of it goes to {part}. To lower that, reduce `{setting}`, and measure again.',
+    'An estimated {bytes} of the measured memory goes to {part}. To lower that, reduce `{setting}`, and measure again.',
   ),
   limit: tr('To lower {name}’s use, reduce its limit, `{setting}`.'),
   unexplained: tr('The files do not explain this use, so look for large queries or a leak.'),
   neededLimit: tr('To have room, TiDB needs a limit of at least {limit}.'),
   neededMemory: tr(
-    'To have room, TiDB needs a limit of at least {limit}, which is the default with {memory} of memory.',
+    'To have room, TiDB needs a limit of at least {limit}. It chooses that limit by default if it has {memory} of memory.',
   ),
   restore: tr('A point-in-time restore can add {bytes} (`import.memory-use-ratio`).'),
   sink: tr('A changefeed that lags can add {bytes} (`cdc.sink-memory-quota`).'),

@@ -41,11 +41,17 @@ const sentences = {
 
 /** The limit of the disks is the fill that leaves room for a repair, so the part that data may fill has another name. */
 const diskSentences = {
-  now: tr('{subject} is at {use}, but data may fill only {limit}.'),
-  later: tr('{subject} is at {use}. Data may fill {limit}, and it will need more from {month}.'),
-  filled: tr('{subject} fills to {limit}, and other disks take the rest.'),
-  filledUntil: tr('{subject} fills to {limit}. Other disks can take the rest until {month}.'),
-  never: tr('{subject} is at {use}. Data may fill {limit}.'),
+  now: tr('{subject} is at {use}, but only {limit} is available for data.'),
+  later: tr(
+    '{subject} is at {use}. After such a loss, a disk may be up to {limit} full, which is enough until {month}.',
+  ),
+  filled: tr(
+    '{subject} fills to {limit}. PD then puts further replicas on other disks, which have room for them.',
+  ),
+  filledUntil: tr(
+    '{subject} fills to {limit}. PD then puts further replicas on other disks, which have room for them until {month}.',
+  ),
+  never: tr('{subject} is at {use}. After such a loss, a disk may be up to {limit} full.'),
 };
 
 /**
@@ -73,8 +79,9 @@ export function toDecidingLimit(
   // therefore says that the repair "needs" the higher figure.
   const limits = diskLimitsOf(subject, 0, component);
   const isRepairStopped = resource === 'disk-space' && failure !== undefined && use > limits.lowSpace;
-  const own = kind === 'disk' ? diskSentences : sentences;
-  const todayTemplate = isRepairStopped ? sentences.stopped : own.now;
+  const own = kind === 'disk' && failure !== undefined ? diskSentences : sentences;
+  const { now } = kind === 'disk' ? diskSentences : sentences;
+  const todayTemplate = isRepairStopped ? sentences.stopped : now;
   const isFilled =
     resource === 'disk-space' &&
     failure !== undefined &&

@@ -7,7 +7,6 @@ import type { ComparedOption, CompareResult } from '../../../model/results/propo
 import { changeName } from '../../../model/results/proposal/option-trouble';
 import {
   assumesDisks,
-  bothRooms,
   buysOnlyRepair,
   notableShare,
   type RoomUnit,
@@ -17,11 +16,15 @@ import {
 import { differsInSpace, unsizedRatio } from '../../../model/results/proposal/space-ratio';
 
 const messages = {
-  fills: tr('With {option}, TiKV’s disks must stay below {after} instead of {before}.'),
-  repair: tr('That keeps room for a repair.'),
-  confined: tr('That keeps room for a repair. Under the new placement, fewer stores can take part in it.'),
+  lower: tr(
+    'With {option}, TiKV’s disks may fill only to {after} instead of {before}, so they hold less data.',
+  ),
+  higher: tr('With {option}, TiKV’s disks may fill to {after} instead of {before}, so they hold more data.'),
+  repair: tr('This limit leaves room to rebuild lost replicas.'),
+  confined: tr('The limit falls because fewer stores can take over the replicas of a failed one.'),
   fits: tr('Today’s data still fits.'),
   assumedDisks: tr('{room} (assumed disks)'),
+  title: tr('Room for data'),
   limited: tr('{room}, because the disks may fill only to {share}.'),
 };
 
@@ -65,7 +68,7 @@ export function roomReason({ options, data }: CompareResult): Message | undefine
   // Only an option that has enough of everything today has a ✓, or lasts until some date.
   const fits = fills.hasLessRoom && data && (last.outcome.status === 'ok' || last.until !== '');
   return paragraph([
-    message(messages.fills, {
+    message(fills.hasLessRoom ? messages.lower : messages.higher, {
       before: fills.before,
       after: fills.after,
       option: changeName(last),
@@ -88,6 +91,30 @@ export function roomUnitOf(option: ComparedOption, options: readonly ComparedOpt
   };
 }
 
+/** The title of the row says once what would else stand in every cell. */
+function allAssumeDisks(options: readonly ComparedOption[]): boolean {
+  return options.every(({ holds }) => holds && assumesDisks(holds));
+}
+
+export function roomTitle(options: readonly ComparedOption[], language: Language): string {
+  const room = message(messages.title);
+  return render(allAssumeDisks(options) ? message(messages.assumedDisks, { room }) : room, language);
+}
+
+/** Returns the room with which an option still repairs a store, if it compares with the others by its room without a repair. */
+export function repairRoomCell(
+  option: ComparedOption,
+  options: readonly ComparedOption[],
+  language: Language,
+): string | undefined {
+  const { holds } = option;
+  if (!holds?.data || !options.some((other) => buysOnlyRepair(option, other))) return undefined;
+  const [kept, whole] = [holds, withoutRepair(holds)].map((one) =>
+    render(roomText(one, roomUnitOf(option, options)), language),
+  );
+  return kept === whole ? undefined : kept;
+}
+
 /** Returns an option's cell in the row on the room. With `explains`, less room on as many disks comes with its reason. */
 export function roomCell(
   option: ComparedOption,
@@ -99,12 +126,11 @@ export function roomCell(
   if (!holds?.data) return undefined;
   const [today = option] = options;
   const unit = roomUnitOf(option, options);
-  const withRepair = roomText(holds, unit);
-  const without =
-    options.some((other) => buysOnlyRepair(option, other)) && roomText(withoutRepair(holds), unit);
-  const differs = without && render(without, language) !== render(withRepair, language);
-  const figure = differs ? bothRooms(without, holds, unit) : withRepair;
-  const room = assumesDisks(holds) ? message(messages.assumedDisks, { room: figure }) : figure;
+  const figure = roomText(repairRoomCell(option, options, language) ? withoutRepair(holds) : holds, unit);
+  const room =
+    assumesDisks(holds) && !allAssumeDisks(options)
+      ? message(messages.assumedDisks, { room: figure })
+      : figure;
   const keepsDisks = (holds.diskBytes ?? 0) >= (today.holds?.diskBytes ?? 0);
   const fills = explains && keepsDisks ? fillsOf(today, option) : undefined;
   if (!fills?.hasLessRoom) return render(room, language);

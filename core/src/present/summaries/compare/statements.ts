@@ -3,7 +3,7 @@
 import { shellWord } from '../../../answers/actions/shell';
 import { correctionId } from '../../../answers/conditions/ignored';
 import { formatIn, type Language, message, type Template, tr } from '../../../base/messages/message';
-import { listOf, paragraph } from '../../../base/messages/punctuation';
+import { asClause, listOf, paragraph } from '../../../base/messages/punctuation';
 import type { ComparedOption, CompareResult } from '../../../model/results/proposal/compare-result';
 import {
   changeName,
@@ -20,6 +20,7 @@ import { asSentence } from '../../screen';
 import type { Statement } from '../../summary';
 import { commandForSameCluster, guessText, statementsOf, stepStatements } from '../parts';
 import { roomReason } from './room';
+import { endedCause } from './survival';
 import { compareWaits, lossWait, queueReason } from './waits';
 
 const messages = {
@@ -28,12 +29,13 @@ const messages = {
   seeRisks: tr('See the steps of the change, and what to watch out for:'),
   seeRefusal: tr('See why the change is not safe, and what to do instead:'),
   holdBack: tr('Do not make this change as it is.'),
-  settleDoubt: tr('See what the files leave open, and how to state it:'),
+  today: tr('Today, {verdict}.'),
+  settleDoubt: tr('See which facts the files lack, and how to add them:'),
   changeRisk: tr('The change plan has a risk. {risk}'),
   changeDoubt: tr('The change plan may not be safe. {risk}'),
   todaysCluster: tr('today’s cluster'),
   unread: tr('Option {name} cannot be read. {problem}'),
-  data: tr('Today’s data is taken to be {data}.'),
+  data: tr('The cluster is assumed to hold {data} today.'),
 };
 
 /** The command that has more on each kind of problem. */
@@ -64,9 +66,10 @@ export function compareStatements(
   const [measure, roundTrip] = compareWaits(result, language);
   const hasDates = new Set(options.map(({ untilMonth }) => untilMonth)).size > 1;
   const isFailed = result.outcome.status === 'failed';
+  const ended = endedCause(result);
   const isFileStep = ({ id }: Statement) => id === 'note-file-step';
   const isCure = ({ id }: Statement) => id === 'gain-cure';
-  const { settle, write, plan } = stepsOf(result, language, summaryOptions);
+  const { settle, write, plan, isHarmful } = stepsOf(result, language, summaryOptions);
   const assumed = (id: string, rank: Rank, text: Statement['text'] | false | undefined) =>
     statementsOf({ id, topic: `measurements:${id}`, part: 'assumed', rank }, text);
   return [
@@ -77,6 +80,10 @@ export function compareStatements(
         last.outcome.status !== 'ok' &&
         survivalClause(last) &&
         asSentence(last.outcome.headline, language),
+    ),
+    ...statementsOf(
+      { id: 'ended-cause', topic: 'cause:ended', part: 'why', rank: 'main' },
+      ended && message(messages.today, { verdict: asClause(ended) }),
     ),
     ...statementsOf({ id: 'room', topic: 'cause:room', part: 'why', rank: 'main' }, roomReason(result)),
     ...statementsOf({ id: 'queues', topic: 'cause:queues', part: 'why', rank: 'main' }, queueReason(result)),
@@ -92,7 +99,10 @@ export function compareStatements(
     ...(isFailed ? settle : []),
     ...remarks.filter((one) => !isFileStep(one) && !isCure(one)),
     ...write,
-    ...remarks.filter(isFileStep),
+    // Nobody needs to finish the files of a change that should not be made.
+    ...remarks
+      .filter(isFileStep)
+      .map((one) => (isHarmful && !summaryOptions.written ? { ...one, rank: 'detail' as const } : one)),
     ...plan,
     // The correction of an ignored value settles the doubt.
     ...(isFailed || remarks.some(({ id }) => id === correctionId) ? [] : settle),
@@ -175,7 +185,7 @@ function stepsOf(
   const [today, last] = [options[0], options.at(-1)];
   const step = (id: string, title: Template, command?: string, rank?: Rank) =>
     stepStatements(id, [{ title: formatIn(language)(title), commands: command ? [command] : [] }], rank);
-  if (!today || !last) return { settle: [], write: [], plan: [] };
+  if (!today || !last) return { settle: [], write: [], plan: [], isHarmful: false };
   const pathOf = (option: ComparedOption | undefined) => (option?.edits ? written : option?.name);
   const kind = troubleKindOf(last);
   // The flags describe today's cluster, and a problem that it has too can be looked into without the option's files.
@@ -203,6 +213,7 @@ function stepsOf(
     !hasLikeTrouble(today, last) &&
     (last.drawbacks.length > 0 || (today.outcome.status === 'ok' && !onlyGainsCapacity));
   return {
+    isHarmful,
     settle: [
       ...(isHarmful ? step('hold-back', messages.holdBack) : []),
       ...(kind && command
@@ -219,7 +230,7 @@ function stepsOf(
           'write',
           messages.writeFiles,
           undefined,
-          last.differsOnlyIn && !last.change?.steps ? 'detail' : 'main',
+          isHarmful || (last.differsOnlyIn && !last.change?.steps) ? 'detail' : 'main',
         )
       : [],
     plan:

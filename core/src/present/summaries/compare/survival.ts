@@ -4,7 +4,8 @@ import { type Message, message, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
 import { levelWord } from '../../../model/results/names';
 import type { OutcomeStatus } from '../../../model/results/outcome';
-import type { ComparedOption } from '../../../model/results/proposal/compare-result';
+import type { ComparedOption, CompareResult } from '../../../model/results/proposal/compare-result';
+import { remarksOf } from '../../../model/results/statements/remark';
 
 const messages = {
   both: tr('The cluster survives the loss of {safe}, but not of {fatal}'),
@@ -63,4 +64,17 @@ export function survivalHeadline(
     ? [messages.probablyBoth, messages.probably]
     : [messages.both, messages.only];
   return { status, headline: message(fatalText ? both : only, { safe, fatal: fatalText ?? '' }) };
+}
+
+/** Returns why today's cluster does not survive the loss of some domain, if the last option survives that loss. */
+export function endedCause({ options }: CompareResult): string | undefined {
+  const isEnded = (level: string) =>
+    options.at(-1)?.survives.some((one) => one.level === level && one.status === 'ok');
+  return options[0]?.losses.findLast(({ level, cause }) => cause && isEnded(level))?.cause;
+}
+
+/** Returns the causes of fatal losses that a screen has as sentences. */
+export function toldCauses(result: CompareResult): string[] {
+  const ofLast = remarksOf(result).flatMap(({ id, text }) => (id === 'majority' ? text : []));
+  return [endedCause(result) ?? [], ofLast].flat();
 }

@@ -13,7 +13,8 @@ import { remarksOf } from '../../../model/results/statements/remark';
 import { componentNames } from '../../../model/sizing/components';
 import { type Cell, type Table, toValue, type Value } from '../../summary';
 import { leftColumn, markedValue } from '../parts';
-import { roomCell, showsRoom } from './room';
+import { repairRoomCell, roomCell, roomTitle, showsRoom } from './room';
+import { toldCauses } from './survival';
 import { differsInWaits, namesWaits, showsWaits } from './waits';
 
 const messages = {
@@ -38,12 +39,12 @@ const messages = {
   lossWait: tr('Wait of a write after a failure'),
   without: tr('{time} while site {site} is down'),
   assumed: tr('{time} (assumed distances)'),
-  room: tr('Room for data'),
+  repairRoom: tr('Room with automatic repair'),
   outage: tr('Outage in a year'),
   fatal: tr('{effect}, if {level} {name} fails'),
   severalFatal: tr('outage if {level} {names} fails'),
   noLevel: tr('the files show no second {level}'),
-  enoughNow: tr('enough today'),
+  enoughNow: tr('enough if nothing grows'),
   risky: tr('{steps}, with a risk'),
   unproved: tr('{steps}, safety unknown'),
   equalRow: tr('1 more row is equal'),
@@ -52,7 +53,7 @@ const messages = {
   capacity: tr('Capacity'),
   enoughUntil: tr('enough until {until}'),
   enoughFor: tr('enough for {until}'),
-  shortNow: tr('too little today'),
+  shortNow: tr('not enough'),
   shortByEstimate: tr('too little, by an estimate'),
   cost: tr('Cost a month'),
   costs: tr('{today} {currency} now, {cost} in {months} months'),
@@ -60,7 +61,7 @@ const messages = {
   change: tr('Change plan'),
   noWay: tr('No safe way'),
   onlyRisks: tr('No steps, but a risk'),
-  nothing: tr('Nothing to do'),
+  nothing: tr('no steps needed'),
 };
 
 type Loss = ComparedOption['losses'][number];
@@ -99,10 +100,10 @@ const pauseNoiseMs = 2000;
 const maxTitleLength = 28;
 
 /**
- * Returns the table, with a column for each option. A row that no option fills is left out. `explainsRoom` is false if a
- * statement beside the table says why the room shrinks.
+ * Returns the table, with a column for each option. A row that no option fills is left out. `standsAlone` is false if
+ * statements beside the table say why the room shrinks, and why a domain may not fail.
  */
-export function compareTable(result: CompareResult, language: Language, explainsRoom = true): ComparedTable {
+export function compareTable(result: CompareResult, language: Language, standsAlone = true): ComparedTable {
   const { options } = result;
   const format = formatIn(language);
   const time = (ms: number) => render(printDuration(ms), language);
@@ -178,12 +179,14 @@ export function compareTable(result: CompareResult, language: Language, explains
       });
     const failed = (text: string | undefined): Value | undefined =>
       text ? { text, status: 'failed' } : undefined;
-    const worst = ({ domains, effect, status }: Loss): Value => {
+    const worst = ({ domains, effect, status, cause }: Loss): Value => {
       const fatal = domains?.flatMap((domain) => (domain.status === 'failed' ? domain.name : []));
       const [name, other] = fatal ?? [];
       if (!fatal || name === undefined) return { text: effect, status };
       const args = { effect, name, level: levelWord(level), names: fatal.join(' / ') };
-      return other === undefined
+      // A statement does not give the share of the data, so an effect with a figure stays whole.
+      const isTold = !standsAlone && toldCauses(result).some((one) => one === cause) && !/\d/.test(effect);
+      return other === undefined && !isTold
         ? { text: format(messages.fatal, args), status }
         : markedValue('failed', format(messages.severalFatal, args));
     };
@@ -263,10 +266,10 @@ export function compareTable(result: CompareResult, language: Language, explains
     ...row(messages.mostQps, ({ mostQps }) =>
       mostQps === null ? undefined : printNumber(Number(mostQps.toPrecision(2))),
     ),
-    ...impliedIf(
-      !showsRoom(options),
-      row(messages.room, (option) => roomCell(option, options, language, explainsRoom)),
-    ),
+    ...impliedIf(!showsRoom(options), [
+      ...row(roomTitle(options, language), (option) => roomCell(option, options, language, standsAlone)),
+      ...row(messages.repairRoom, (option) => repairRoomCell(option, options, language)),
+    ]),
     ...row(
       hasOnlyDates ? messages.until : messages.capacity,
       ({ untilMonth, until, isShortByEstimate, outcome }) => {

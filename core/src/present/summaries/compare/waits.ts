@@ -9,7 +9,7 @@ import { notableShare } from '../../../model/results/proposal/room-text';
 const messages = {
   mean: tr('The waits on the network are averages.'),
   meanFrom: tr('The waits on the network are averages, from {site}.'),
-  afterLoss: tr('With this change, a write waits {time} on the network while site {site} is down.'),
+  afterLoss: tr('If site {site} fails after this change, a write then waits {time} on the network.'),
   queues: tr(
     'A write’s wait on the network falls from {before} to {time}, but busier servers delay it by more.',
   ),

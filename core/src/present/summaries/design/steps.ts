@@ -13,7 +13,7 @@ import {
 import { paragraph } from '../../../base/messages/punctuation';
 import { printMostShare, printShare } from '../../../base/units/print';
 import { costDifference, type Design, type DesignResult } from '../../../model/results/design-result';
-import { resourceNames } from '../../../model/results/resource';
+import { type Component, resourceNames } from '../../../model/results/resource';
 import { componentNames } from '../../../model/sizing/components';
 import type { Statement } from '../../summary';
 import { type SummaryOptions, sampleSteps, statementsOf, stepStatements } from '../parts';
@@ -29,19 +29,22 @@ const messages = {
     'The design “{name}” is now in the folder “{folder}”. Put your own addresses and names into its files, and check them:',
   ),
   change: tr('Give the new nodes in “{folder}” their real addresses, and plan the steps:'),
-  noRisk: tr('To avoid the risk, leave out `--choose`, which writes the recommended design.'),
+  noRisk: tr('To avoid the risk, leave out `--choose`, and you get the recommended design.'),
   has: tr('It has {nodes}.'),
   hasAndMore: tr('It has {nodes}, and costs {amount} more.'),
   hasAndLess: tr('It has {nodes}, and costs {amount} less.'),
   relax: tr('Change a requirement, and run `design` again.'),
+  solve: tr('Solve that problem or change a requirement, and run `design` again.'),
   removeRisk: tr('To remove the risk, relax a limit in the plan file.'),
   cheaper: tr('To pay {amount} less, use `--choose {name}`.'),
   noRoom: tr('It has {count} TiKV instead of {own}, and no room to rebuild a lost store.'),
   roomUpTo: tr(
-    'It has {count} TiKV instead of {own}. Their disks start about {fill} full, and above {share} they have no room to rebuild a lost store.',
+    'It has {count} TiKV instead of {own}. Their disks start about {fill} full, and once they pass {share}, there is no room to rebuild a lost store.',
   ),
   secondFailure: tr('Without a rebuild, a second failure can stop service.'),
-  noMargin: tr('It has {nodes}, and {name} runs short of {resource} if the estimates are too low.'),
+  noMargin: tr(
+    'It has {nodes}. If your data or load is larger than estimated, {name} then runs short of {resource}.',
+  ),
   unfit: tr('It has {nodes}, and some of its machines are not for production.'),
   neverRebuilds: tr('With so few TiKV, PD never rebuilds a lost store.'),
   twoMachines: tr('To survive the loss of any two machines, use `--choose safer`.'),
@@ -88,7 +91,7 @@ export function relaxingSteps(instead: readonly string[]): Statement[] {
       text,
     ),
   );
-  return options.length === 0 ? [] : [action('relax', message(messages.relax)), ...options];
+  return [action('relax', message(options.length === 0 ? messages.solve : messages.relax)), ...options];
 }
 
 /** Returns the actions for the shown `design`. `remarks` has one statement for each kind of remark. */
@@ -213,7 +216,12 @@ function fewerStoresText(fewer: Design, design: Design): Message {
 
 function cheapestText(cheapest: Design, design: Design, language: Language): Message {
   const nodes = differencesOf(cheapest, design, language);
-  const [shortage] = cheapest.shortages;
+  const countIn = (one: Design, wanted: Component) =>
+    one.nodes.find(({ component }) => component === wanted)?.count ?? 0;
+  // The saving has its price in a component of which there are fewer nodes.
+  const shortage =
+    cheapest.shortages.find(({ component }) => countIn(cheapest, component) < countIn(design, component)) ??
+    cheapest.shortages[0];
   const drawback =
     design.isForProduction && !cheapest.isForProduction
       ? message(messages.unfit, { nodes })

@@ -21,7 +21,7 @@ const messages = {
   understood: tr('The input was understood.'),
   missing: tr('The input lacks {what}. {how}'),
   write: tr('Nothing was written. To write the files, add --output DIR.'),
-  survive: tr('Ask what the cluster survives.'),
+  survive: tr('See which failures the cluster survives.'),
   design: tr(
     'Find a cluster for this workload.<cli> Without a measured load, give your QPS with --qps.</cli>',
   ),

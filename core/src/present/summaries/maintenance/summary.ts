@@ -57,7 +57,8 @@ export function maintenanceSummary(result: MaintenanceResult, options: SummaryOp
   );
   const steps = waves.flatMap((wave, index) =>
     wave.steps.map((step) =>
-      waves.length === 1
+      // A step without nodes, such as the setup, serves all waves.
+      waves.length === 1 || step.nodes === undefined
         ? step
         : { ...step, title: format(messages.inWave, { number: index + 1, step: step.title }) },
     ),

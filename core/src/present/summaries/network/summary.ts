@@ -25,6 +25,8 @@ import {
 const messages = {
   without: tr('without {failed}'),
   links: tr('Between two sites, each round trip takes the time of their link:'),
+  busy: tr('That link has {bandwidth}, and its traffic is estimated at {traffic}.'),
+  widen: tr('Measure the peak traffic on that link. If the estimate is right, raise the link’s bandwidth.'),
   move: tr('To shorten the waits, move the leaders.'),
   tryFirst: tr('This command shows the whole effect before you change anything:'),
   from: tr('From TiDB in'),
@@ -45,7 +47,7 @@ const messages = {
   best: tr('Range'),
   request: tr('Request'),
   leadersTitle: tr('Where the leaders could be'),
-  leadersContents: tr('each place for the leaders'),
+  leadersContents: tr('the waits with the leaders elsewhere'),
   leadersText: tr(
     'The leaders of TiKV and of PD move together. The application keeps using the TiDB in {sites}.',
   ),
@@ -76,6 +78,7 @@ export function networkSummary(result: NetworkResult, options: SummaryOptions): 
   // Errors in the files only add to the headline.
   const headlineHasWaits = status === 'ok' || (decidedBy === 'files' && status === 'warning');
   const busyLink = outcome.conditions.find(({ what, status }) => what === 'links' && status === 'warning');
+  const [busiest] = decidedBy === 'links' ? links.toSorted((a, b) => (b.use ?? 0) - (a.use ?? 0)) : [];
   const more = [
     !showsLinks && links.length > 0 && message(messages.linksContents, { count: links.length }),
     sites.length > 0 && message(messages.hopsContents),
@@ -85,6 +88,14 @@ export function networkSummary(result: NetworkResult, options: SummaryOptions): 
     subject: [result.cluster, ...(down.length > 0 ? [format(messages.without, { failed })] : [])],
     ...(sites.length > 0 && { table: waitTable(sites, options) }),
     statements: [
+      ...statementsOf(
+        { id: 'link-traffic', topic: 'links:traffic', part: 'reason', rank: 'main' },
+        busiest &&
+          message(messages.busy, {
+            bandwidth: printBandwidth(busiest.bandwidth ?? 0),
+            traffic: printTraffic(busiest.bytesPerSecond?.mid ?? 0),
+          }),
+      ),
       ...statementsOf(
         { id: 'waits', topic: 'waits', part: 'reason', rank: 'main' },
         application && !headlineHasWaits && asSentence(application.sentence, language),
@@ -109,6 +120,7 @@ export function networkSummary(result: NetworkResult, options: SummaryOptions): 
         { id: 'busy-link', topic: 'links', part: 'also', rank: 'main', status: 'warning' },
         decidedBy !== 'links' && busyLink?.reason && asSentence(busyLink.reason, language),
       ),
+      ...stepStatements('widen-link', busiest ? [{ title: format(messages.widen), commands: [] }] : []),
       ...stepStatements('move-leaders', adviceSteps(result, options)),
     ],
     more: more.flatMap((text) => text || []),
@@ -123,6 +135,10 @@ export function networkSummary(result: NetworkResult, options: SummaryOptions): 
 }
 
 const waitText = (ms: number) => printWait(ms).text;
+
+/** An estimate has two digits. */
+const printTraffic = (bytesPerSecond: number) =>
+  printBandwidth(Number((8 * bytesPerSecond).toPrecision(2)) / 8);
 
 function waitTable(sites: readonly SiteWaits[], { language }: SummaryOptions): Table {
   const format = formatIn(language);
@@ -158,8 +174,7 @@ function linkTable(links: readonly LinkResult[], format: Format): Table {
 
 function trafficCell({ bytesPerSecond, bandwidth, use }: LinkResult, format: Format): Cell {
   if (bytesPerSecond === null || bytesPerSecond.mid === 0) return '–';
-  // An estimate has two digits.
-  const traffic = printBandwidth(Number((8 * bytesPerSecond.mid).toPrecision(2)) / 8);
+  const traffic = printTraffic(bytesPerSecond.mid);
   if (bandwidth === null || use === null) return format(messages.about, { traffic });
   const text = format(messages.use, { share: printShare(use, 'rough'), total: printBandwidth(bandwidth) });
   return { text, status: isBusyLink({ use }) ? 'warning' : undefined };

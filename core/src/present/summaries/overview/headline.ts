@@ -9,7 +9,7 @@ import {
   tr,
   type Wording,
 } from '../../../base/messages/message';
-import { listOf, paragraph } from '../../../base/messages/punctuation';
+import { listOf, paragraph, punctuation } from '../../../base/messages/punctuation';
 import { rendered } from '../../../base/messages/rendered';
 import { formatOutcome, type Headline, headlineOf } from '../../../model/results/outcome';
 import type { ClusterRow, OverviewResult } from '../../../model/results/overview/overview-result';
@@ -42,7 +42,11 @@ const maxNames = 4;
 /** Returns the verdict of some clusters, behind their names. */
 export function aboutClusters(rows: Alike, language: Language): Message {
   const [{ outcome, problem }] = rows;
-  return behindNames(rows, asSentence(problem ?? outcome.headline, language));
+  const verdict = asSentence(problem ?? outcome.headline, language);
+  // The table shows why a cluster needs attention, but not why its answer is unknown.
+  const isShared = rows.every((row) => row.outcome.reason === outcome.reason);
+  const reason = problem === null && outcome.status === 'unknown' && isShared && outcome.reason;
+  return behindNames(rows, reason ? verdict + punctuation(language).sentence + reason : verdict);
 }
 
 /** Returns sentences that hold for each of some clusters, behind their names. */

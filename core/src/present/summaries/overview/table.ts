@@ -14,6 +14,7 @@ import { componentName } from '../size/budgets';
 const headings = {
   cluster: tr('Cluster'),
   survives: tr('Survives the loss of'),
+  narrowSurvives: tr('Survives'),
   disks: tr('Disks used'),
   lasts: tr('Nodes last until'),
   findings: tr('Findings'),
@@ -77,7 +78,10 @@ export function clustersTable(result: OverviewResult, language: Language): Table
   });
   const columns = [
     leftColumn(format(headings.cluster)),
-    leftColumn(format(headings.survives)),
+    {
+      ...leftColumn(format(headings.survives)),
+      narrow: { text: format(headings.narrowSurvives), sentence: '' },
+    },
     rightColumn('TiKV'),
     rightColumn(format(headings.disks)),
     leftColumn(format(headings.lasts)),

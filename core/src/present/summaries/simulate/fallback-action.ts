@@ -29,7 +29,7 @@ const messages = {
     'While TiFlash queries fail, run the urgent ones on TiKV: remove tiflash from their session’s tidb_isolation_read_engines. Skip this if TiKV cannot take the extra scans.',
   ),
   operations: tr(
-    'Do not run this plan on the cluster yet. Change the scenario until every operation finishes.',
+    'Do not run these operations on the cluster yet. Change the scenario until each of them finishes.',
   ),
   expect: tr(
     'Find the cause in the events of the simulation. If you can accept this result, change the expectation in the scenario.',

@@ -8,15 +8,21 @@ import { hasRemedy } from '../../../model/results/remedy';
 import type { SizeResult } from '../../../model/results/size-result';
 import { countedName } from '../../../model/sizing/components';
 import type { Statement } from '../../summary';
-import { commandForSameCluster, type SummaryOptions, sampleSteps, stepStatements } from '../parts';
+import {
+  commandForSameCluster,
+  type SummaryOptions,
+  sampleSteps,
+  statementsOf,
+  stepStatements,
+} from '../parts';
 import { savingSteps } from '../remedies';
 import { doubtsOf } from './assumed';
 import { action, sentenceOf } from './heads';
 import { optionStatements } from './options';
-import { isFailureHeadline, lacksComputeLoad } from './reason';
+import { isFailureHeadline, lacksComputeLoad, lacksServers } from './reason';
 
 const messages = {
-  memoryFirst: tr('Add memory, lower the caches, or move a process.'),
+  memoryFirst: tr('Add memory, shrink the caches, or move a process to another machine.'),
   stateDisks: tr('To check the disks, set {keys} in the plan file.'),
   stateHardware: tr('To check the nodes, set {keys} in the plan file.'),
   stateAnalytics: tr(
@@ -26,7 +32,10 @@ const messages = {
     'Measure the peak CPU use of the Compute Nodes, and set observed.tiflashCpu. If they do not run yet, describe the queries in workload.analytics.',
   ),
   updateQps: tr(
-    'Set workload.qps to the measured QPS, and run the command again. The table shows the planned QPS.',
+    'Set workload.qps to the measured QPS, and run the command again. Until then, the table is for the lower QPS in the plan file.',
+  ),
+  listServers: tr(
+    'Import the output of `SELECT * FROM information_schema.cluster_info` too, or add the TiDB servers to the topology.',
   ),
   seeFailures: tr('See which failures do that, and what prevents it:'),
   stateWorkload: tr('Give your workload, to see how many nodes it needs:'),
@@ -35,7 +44,7 @@ const messages = {
   ),
   orMore: tr('Add {count} {name}, or {all} if those out of service do not return.'),
   add: tr('Add {count} {name}.'),
-  addAt: tr('Add {count} {name}, with {places}.'),
+  addAt: tr('Add {count} {name}, placed as follows: {places}.'),
   inAll: tr('{name} in all'),
 };
 
@@ -48,8 +57,17 @@ export function actionStatements(result: SizeResult, options: SummaryOptions): S
   return [
     ...stepStatements('cure', cure ? [cure] : []),
     ...stepStatements('find-files', findFiles ? [findFiles] : []),
-    // If removing the other files is enough, nothing else has to be looked for.
-    ...action('check-disks', 'disks', !diskContents?.withoutOtherFiles?.isEnough && diskContents?.unseen),
+    // Only a setting that enlarges the data suggests that there is more space to free.
+    ...statementsOf(
+      {
+        id: 'check-disks',
+        topic: 'disks',
+        part: 'todo',
+        rank: diskContents?.settings.length ? 'main' : 'detail',
+      },
+      // If removing the other files is enough, nothing else has to be looked for.
+      !diskContents?.withoutOtherFiles?.isEnough && diskContents?.unseen,
+    ),
     ...optionStatements(result, language),
     ...(saving ? stepStatements('saving', savingSteps(saving, result, options)) : untriedActions(result)),
     ...failureSteps(result, options),
@@ -162,6 +180,7 @@ function missingFacts(result: SizeResult, options: SummaryOptions): Statement[] 
       outcome.decidedBy === 'query-load' && outcome.status === 'warning' && message(messages.updateQps),
       ['workload.qps'],
     ),
+    ...action('list-servers', 'tidb', lacksServers(result) && message(messages.listServers)),
     // The way to state a workload is shown even if other actions are more urgent.
     ...stepStatements('state-workload', lacksWorkload ? [step] : [], 'vital'),
     ...action(

@@ -9,10 +9,10 @@ import type { Statement } from '../../summary';
 import { durationRemark, recoveryText } from '../durations';
 import { statementsOf } from '../parts';
 import { isMainPartKnown } from './budgets';
-import { sentenceOf, why } from './heads';
+import { reason, sentenceOf, why } from './heads';
 import { storeDisks } from './key-figures';
 import { horizonMonthsOf, sizeLines, storageTexts } from './lines';
-import { isHoldingHeadline } from './reason';
+import { isHoldingHeadline, isRestoreTimeHeadline } from './reason';
 import { meanOfUnevenDisks, otherThanNodes } from './table';
 
 const labels = {
@@ -136,6 +136,8 @@ function figureStatements(result: SizeResult, language: Language): Statement[] {
     mainFiguresOf(result).some(({ name }) => name === 'backup.storage') ||
     uses.some(({ resource }) => resource === 'restore') ||
     restore !== undefined;
+  const recovery =
+    asksForBackups && recoveryText(result.durations, restore !== undefined && restore.status !== 'ok');
   const grows =
     result.forecast.length > 0 && result.bill.some(({ costPerMonth: { low, high } }) => low < high);
   const hasBucket = result.budgetsToday.some((one) => one.resource === 's3' && isMainPartKnown(one));
@@ -146,12 +148,9 @@ function figureStatements(result: SizeResult, language: Language): Statement[] {
     ...figure('hot-data', message(labels.hot), lacksReads, line('hot')),
     ...figure('memory-parts', message(labels.memory), false, line('memory')),
     ...figure('waits', message(labels.waits), true, waits?.sentence),
-    ...figure(
-      'recovery',
-      message(labels.recovery),
-      true,
-      asksForBackups && recoveryText(result.durations, restore !== undefined && restore.status !== 'ok'),
-    ),
+    ...(isRestoreTimeHeadline(result)
+      ? reason('recovery', 'data:recovery', true, recovery)
+      : figure('recovery', message(labels.recovery), true, recovery)),
     ...durationRemark(result.durations, language).flatMap((text) =>
       figure('durations', message(labels.durations), false, text),
     ),

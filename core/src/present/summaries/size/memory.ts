@@ -16,12 +16,12 @@ import { reason, sentenceOf, why } from './heads';
 const messages = {
   killed: tr('When the memory runs out, the kernel kills a process.'),
   atPeak: tr('Today’s load needs less, but a peak can make the kernel kill a process.'),
-  measured: tr('{used} were measured, against a limit of {limit}, so the kernel may kill the server.'),
+  measured: tr('TiDB uses {used}, and its limit is {limit}, so the kernel may kill the server.'),
   parts: tr('The largest parts of the needed memory are {parts}.'),
   part: tr('{part} ({bytes})'),
   limits: tr('The limits of the processes add up like this:'),
   moreMemory: tr(
-    'The disks must read what the block cache misses. With less or more memory, they would read:',
+    'The disks must read what the block cache misses. The number of reads depends on TiKV’s memory:',
   ),
 };
 

@@ -21,7 +21,7 @@ import { sentenceOf } from './heads';
 import { hasSchedule, ordersTable } from './orders';
 
 const messages = {
-  placed: tr('{title}, with {places}'),
+  placed: tr('{title}, placed as follows: {places}'),
   inSteps: tr('{title} in all, in the steps below'),
   equipped: tr('{title}, each with {cores} cores and {memory} of memory'),
   oneEquipped: tr('{title}, with {cores} cores and {memory} of memory'),
@@ -31,10 +31,14 @@ const messages = {
   instead: tr('You could instead {action}.'),
   orElse: tr('Or {action}.'),
   lasts: tr('That is enough {until}.'),
-  nextLimit: tr('That date is set by {name}.'),
+  nextLimit: tr('After that, {name} runs short first.'),
   costs: tr('That costs {price}.'),
   costsAndLasts: tr('That costs {price}, and is enough {until}.'),
   bill: tr('The whole bill is then {cost} {currency} a month.'),
+  manySettings: tr(
+    'That takes several settings of TiKV and PD, in a fixed order.<cli> --all lists them.</cli>',
+  ),
+  regionSettings: tr('To make the Regions larger, change these settings. {settings}'),
   dates: tr('The order has these dates:'),
 };
 
@@ -90,18 +94,35 @@ export function optionStatements(result: SizeResult & RemedyChoice, language: La
     standsFor: (isWhole) =>
       !isWhole && early?.hasAllSafe && known.length === 1
         ? undefined
-        : shownRemedies(result).map(statementOf).slice(1),
+        : [
+            ...shownRemedies(result).map(statementOf).slice(1),
+            ...(remedies.some(growsRegions) ? [] : regionSettings(shownRemedies(result))),
+          ],
   };
   return [
     ...(isOfMemory ? memoryStep : []),
     ...remedies.map(statementOf),
     ...(early ? [alternatives] : []),
     ...(isOfMemory ? [] : memoryStep),
+    ...regionSettings(remedies),
     ...statementsOf(
       { id: 'order-dates', topic: 'date:orders', part: 'why', table },
       table && !isTableNews && message(messages.dates),
     ),
   ];
+}
+
+function growsRegions({ changes }: Remedy): boolean {
+  return changes.some(({ key }) => key === 'coprocessor.region-split-size');
+}
+
+/** The settings of the Region size would fill a first screen, so they wait for `--all`. */
+function regionSettings(remedies: readonly Remedy[]): Statement[] {
+  const settings = remedies.find(growsRegions)?.settings;
+  return statementsOf(
+    { id: 'region-settings', topic: 'regions:settings', part: 'todo' },
+    settings && message(messages.regionSettings, { settings }),
+  );
 }
 
 function optionText(
@@ -133,7 +154,8 @@ function optionText(
       ? message(messages.nextLimit, { name: componentNames[untilComponent] })
       : '',
     bill === undefined ? '' : message(messages.bill, { cost: printNumber(bill), currency }),
-    remedyNote(remedy, language),
+    growsRegions(remedy) ? message(messages.manySettings) : '',
+    remedyNote(growsRegions(remedy) ? withFields(remedy, { settings: '' }) : remedy, language),
   ]);
 }
 

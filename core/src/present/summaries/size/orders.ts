@@ -24,6 +24,9 @@ const headings = {
 const messages = {
   since: tr('since {when}'),
   until: tr('until {when}'),
+  onlyUntil: tr('The nodes for “{event}” are needed only until {when}.'),
+  fast: tr('With fast growth, some orders are needed earlier.'),
+  fastOrder: tr('What you order {due} is then needed from {when}.'),
   inAll: tr('{cost} in all'),
 };
 
@@ -44,12 +47,18 @@ export function ordersTable(
     const { what, resource, daysLeft, daysToOrder, earliest, costPerMonth, costInAll } = purchase;
     const fewestDays = today && earliest ? daysBetween(today, earliest) : daysLeft;
     const cost = costPerMonth === null ? '' : `+${printNumber(costPerMonth)}`;
+    const needed = neededText(purchase, today, language);
+    const { event, until, neededBy } = purchase;
+    const end =
+      event && until && format(messages.onlyUntil, { event, when: printDay(until, neededBy ?? undefined) });
+    const fast = named(fewestDays);
+    const sentence = format(messages.fastOrder, { due: due(daysToOrder), when: fast });
     return {
       order: due(daysToOrder),
       what,
       cause: hasCauses && resource ? format(resourceNames[resource]) : '',
-      needed: neededText(purchase, today, language),
-      fast: fewestDays < daysLeft ? named(fewestDays) : '',
+      needed: event && end ? { text: needed, narrow: { text: event, sentence: end } } : needed,
+      fast: fewestDays < daysLeft ? { text: fast, narrow: { text: '', sentence } } : '',
       cost: costInAll === undefined ? cost : format(messages.inAll, { cost: printNumber(costInAll) }),
     };
   });
@@ -59,7 +68,10 @@ export function ordersTable(
   const titleOf = (heading: Template) => format(heading, { currency });
   if (rows.length === 0) return undefined;
   return {
-    columns: keys.map((key) => (key === 'cost' ? rightColumn : leftColumn)(titleOf(headings[key]))),
+    columns: keys.map((key) => ({
+      ...(key === 'cost' ? rightColumn : leftColumn)(titleOf(headings[key])),
+      ...(key === 'fast' && { narrow: { text: '', sentence: format(messages.fast) } }),
+    })),
     rows: rows.map((row, index) =>
       keys.map((key) => (index === 0 && key === 'order' ? { text: row[key], isStrong: true } : row[key])),
     ),

@@ -21,6 +21,8 @@ const unsizedCompute = tr(
 
 const unsizedWrite = tr('TiFlash’s Write Nodes were not sized, because the rate of writes is unknown.');
 
+const notCounted = tr('{reason}. The table counts only the Pods that can run.');
+
 /** Every summary reports these conditions in statements of their own. */
 const reportedElsewhere: readonly ConditionName[] = ['files', 'patches', 'now'];
 
@@ -89,7 +91,9 @@ function conditionStatements(result: SizeResult): Statement[] {
           result.needs.filter(({ short }) => short),
           result.today,
         )) ||
-        sentenceOf(reason),
+        (what === 'pods' && status === 'warning' && reason
+          ? message(notCounted, { reason })
+          : sentenceOf(reason)),
     );
   });
 }

@@ -21,7 +21,7 @@ import {
 } from '../../../base/messages/message';
 import { listOf, paragraph } from '../../../base/messages/punctuation';
 import { printDuration, printNumber } from '../../../base/units/print';
-import { type ConditionName, markOf } from '../../../model/results/outcome';
+import type { ConditionName } from '../../../model/results/outcome';
 import { resourceNames } from '../../../model/results/resource';
 import type { Need, SizeResult } from '../../../model/results/size-result';
 import { componentNames } from '../../../model/sizing/components';
@@ -37,7 +37,7 @@ const causes = {
   now: tr('Today’s workload is over the limit for {name}’s {resource}, even if no node fails.'),
   later: tr('From {when}, {name} has too little {resource}.'),
   failedNow: tr(
-    'With all nodes up, there is enough {resource} for {name}. After a failure, there is too little.',
+    'A failure would leave {name} with too little {resource}, although there is enough with all nodes up.',
   ),
   failedLater: tr('From {when}, a failure would leave {name} with too little {resource}.'),
   redundancy: tr('{name} has too few nodes to keep working after a failure.'),
@@ -71,7 +71,11 @@ const messages = {
     'The Compute Nodes were not sized, because the files do not describe the analytic queries. No other role was found to need more nodes.',
   ),
   noWorkload: tr('The files give no workload, so it is unknown whether that is enough.'),
-  enoughNodes: tr('That is not for lack of capacity, because the nodes are enough for the workload.'),
+  layout: tr('The cause is the number or the placement of the nodes and replicas, not the load.'),
+  noServers: tr(
+    'The imported output does not show how many TiDB servers run, so their load was not checked.',
+  ),
+  restoreSpace: tr('A restore fails when a disk is full, so the goal in objectives.restore would be missed.'),
 };
 
 const assumedHardware = {
@@ -130,6 +134,25 @@ export function lacksComputeLoad({ needs }: SizeResult): boolean {
   return needs.some(({ component, because }) => component === 'tiflash-compute' && because === null);
 }
 
+/** Returns true if the headline says that the files list no TiDB. */
+export function lacksServers({ outcome, holdings, needs }: SizeResult): boolean {
+  const isOpen = outcome.decidedBy === 'nodes' && outcome.status === 'unknown' && holdings === undefined;
+  return (
+    isOpen && !needs.some(({ component, present, short }) => short || (component === 'tidb' && present > 0))
+  );
+}
+
+function isRestoreHeadline({ outcome }: SizeResult): boolean {
+  return outcome.decidedBy === 'objectives.restore' && outcome.status !== 'unknown';
+}
+
+/** Returns true if the headline says that a restore takes too long. Only a small disk and the log's replay have a cure. */
+export function isRestoreTimeHeadline(result: SizeResult): boolean {
+  const isOfReplay =
+    result.outcome.status === 'warning' && result.durations.some(({ what }) => what === 'replay');
+  return isRestoreHeadline(result) && (isOfReplay || !result.cure);
+}
+
 export function reasonStatements(result: SizeResult): Statement[] {
   const { outcome, saving, noRemedy, today, costPerMonth, currency = 'USD' } = result;
   const { status, decidedBy } = outcome;
@@ -150,16 +173,24 @@ export function reasonStatements(result: SizeResult): Statement[] {
       : decidedBy === 'tiflash-load' && lacksComputeLoad(result)
         ? messages.unsizedCompute
         : unknowns[decidedBy]);
-  const hasEnoughNodes = isFailureHeadline(result) && !lacksCapacity(outcome) && !markOf(result, 'nodes');
+  const isOfLayout = isFailureHeadline(result) && !lacksCapacity(outcome);
+  const lacksRestoreRoom = isRestoreHeadline(result) && !isRestoreTimeHeadline(result);
+  // The advice to split the cluster is the only thing to do.
+  const lacksTimestamps = result.uses.some(
+    ({ resource, month }) => resource === 'timestamps' && month !== null,
+  );
+  const noRemedyPart = lacksTimestamps && decidedBy === 'machines' ? 'todo' : 'reason';
   return [
     ...reason('shortage', 'cause', true, causeOf(shortages, today)),
-    ...statementsOf({ id: 'no-remedy', topic: 'option', part: 'reason', rank: 'vital' }, noRemedy),
+    ...statementsOf({ id: 'no-remedy', topic: 'option', part: noRemedyPart, rank: 'vital' }, noRemedy),
     ...reason('late', 'date:order', true, deliveryText(shortages[0])),
     ...reason('saving', 'cost', true, noRemedy === undefined && saving?.sentence),
     ...reason('no-workload', 'workload', true, isHolding && message(messages.noWorkload)),
     ...reason('assumed-hardware', 'hardware', true, isHolding && assumedHardwareText(result)),
     ...reason('unknown', decidedBy ?? 'cause', true, unknown && message(unknown)),
-    ...reason('enough-nodes', 'nodes', true, hasEnoughNodes && message(messages.enoughNodes)),
+    ...reason('layout', 'cause', true, isOfLayout && message(messages.layout)),
+    ...reason('no-servers', 'cause', true, lacksServers(result) && message(messages.noServers)),
+    ...reason('restore-space', 'cause', true, lacksRestoreRoom && message(messages.restoreSpace)),
     ...headroomStatements(result),
     ...reason(
       'cost',

@@ -33,19 +33,22 @@ export function unreadStatements(
 
 export function sizeStatements(result: SizeResult, options: SummaryOptions): Statement[] {
   const { language } = options;
-  const { guess, decidedBy } = result.outcome;
+  const { guess, decidedBy, status } = result.outcome;
   const remarks = remarksOf(result).filter(({ id }) => {
     // With a guess, an action says how to measure. Otherwise `queryCost.doubt` has both the guess and that advice.
     if (id === 'query-guess') return guess !== undefined;
     return id !== 'disk-speed' || decidedBy !== 'disk-speed';
   });
+  // The first premise then compares the planned QPS with the measured one.
+  const higherQps =
+    decidedBy === 'query-load' && status === 'warning' && remarks.find(({ id }) => id === 'premise');
   return [
     ...memoryStatements(result, language),
     ...reasonStatements(result),
     ...evidenceStatements(result, language),
     ...limitStatements(result),
     ...actionStatements(result, options),
-    ...remarks,
+    ...remarks.map((one) => (one === higherQps ? { ...one, part: 'reason' as const } : one)),
     ...problemStatements(result, language),
     ...assumedStatements(result),
   ];

@@ -47,6 +47,7 @@ const messages = {
   takes: tr('Total usable capacity'),
   notSized: trAs('needed count', 'unknown'),
   useUnknown: tr('{total}, use unknown'),
+  memoryUnknown: tr('The memory use of {name} is unknown.'),
   memory: tr('Memory'),
   disk: tr('Disk'),
   cost: tr('{currency} a month'),
@@ -57,7 +58,7 @@ const messages = {
   full: tr('{share} full'),
   withLimit: tr('{fill}, limit {limit}'),
   needed: tr('{use} needed'),
-  forData: tr('{count} for the data'),
+  forData: tr('at least {count}'),
   enoughForData: tr('{count} are enough for the data'),
   shared: tr('shared with {name}'),
 };
@@ -146,7 +147,10 @@ export function roleTable(
     }
     const total = printHardwareBytes(budget.totalBytes);
     // Without a workload, the columns have only sizes.
-    return holdings ? total : format(messages.useUnknown, { total });
+    if (holdings) return total;
+    const text = format(messages.useUnknown, { total });
+    const sentence = format(messages.memoryUnknown, { name: componentName(component, language) });
+    return resource === 'memory' ? { text, narrow: { text: total, sentence } } : text;
   };
   const row = (component: Component): Cell[] => {
     const need = needs.find((one) => one.component === component);

@@ -22,7 +22,7 @@ const messages = {
   service: tr('Service'),
   simulate: tr('See who is still served when the link {link} is cut.'),
   forward: tr(
-    'Turn on enable-forwarding, so that TiDB reaches the leaders through a third site. The simulation shows how.',
+    'Turn on enable-forwarding, so that TiDB reaches the leaders through a third site. Simulate the cut to see the steps.',
   ),
 };
 

@@ -23,10 +23,10 @@ import { linkStatements, linkSteps } from './links';
 const messages = {
   down: tr('With {names} already down, the table shows what one more failure would do.'),
   waits: tr(
-    'PD cannot rebuild the replicas of a lost {level}, because no other store is allowed to take them. They stay missing until that {level} is back or replaced.',
+    'PD cannot rebuild the replicas of a lost {level} elsewhere, because no other store is allowed to take them.',
   ),
   larger: tr(
-    'The loss of one {level} does not count for this verdict, because the cluster is not required to survive it.',
+    'The cluster is not required to survive the loss of a {level}, so that row does not change the answer.',
   ),
   bringBack: tr('Bring back {names} before you stop any other node.'),
   simulate: tr('See what happens when {domain} fails.'),
@@ -36,7 +36,7 @@ const messages = {
 
 /** The reasons and the steps for a headline that is about the files or the present state, and not about a loss. */
 const ofState = {
-  unread: tr('The figures below rest only on what could be read, so any of them may be wrong.'),
+  unread: tr('The answer uses only the input that could be read, so any of its figures may be wrong.'),
   saveAgain: tr('Correct the files or save them again, and then repeat this command.'),
   undeployable: tr(
     'The figures below show what the cluster with its {stores} stores would survive if it could be deployed.',
@@ -49,8 +49,6 @@ const ofState = {
     'TiDB Operator deletes the Pods that are suspended. The figures below show what the cluster would survive with all Pods running.',
   ),
   resume: tr('To start the Pods again, remove suspendAction from the manifest.'),
-  replicas: tr('A Region that lacks replicas can lose its majority with the next failure.'),
-  stopNothing: tr('Stop no store until PD has added the missing replicas.'),
 };
 
 const safetyStatus = { safe: 'ok', unsafe: 'failed', unknown: 'unknown' } as const;
@@ -65,7 +63,9 @@ export function surviveStatements(
   const remarks = remarksOf(outcome);
   const reasons = remarks.filter(({ part }) => part === 'reason');
   const ofPresent = stateStatements(result, options);
-  const isExplained = reasons.length > 0 || ofPresent.length > 0 || now !== undefined;
+  // Every summary explains missing replicas, and has the step for them.
+  const isAboutPresent = ofPresent.length > 0 || outcome.decidedBy === 'replicas';
+  const isExplained = reasons.length > 0 || isAboutPresent || now !== undefined;
   // `--require` fails unless the answer is safe, so a screen must say why, also below a milder headline.
   const showsSafety =
     safety?.answer !== 'safe' && !(isExplained && (status === 'failed' || status === 'unknown'));
@@ -145,7 +145,7 @@ export function surviveStatements(
       down && status === 'failed' && message(messages.bringBack, { names: down }),
     ),
     ...remarks.filter(({ part }) => part === 'todo'),
-    ...(ofPresent.length > 0 ? [] : (linkSteps(result, options) ?? nextSteps(result, levels, options))),
+    ...(isAboutPresent ? [] : (linkSteps(result, options) ?? nextSteps(result, levels, options))),
   ];
 }
 
@@ -172,8 +172,6 @@ function stateStatements(result: SurviveResult, options: SummaryOptions): Statem
       ]);
     case 'suspended':
       return said('suspended', ofState.suspended, ofState.resume);
-    case 'replicas':
-      return said('short', ofState.replicas, ofState.stopNothing);
     default:
       return [];
   }

@@ -12,12 +12,13 @@ import { symptomStatements, topicOfCause } from './symptoms';
 
 const messages = {
   collect: tr(
-    'Save the pd-ctl output of the running cluster with these commands, and ask again with `--state`.',
+    'Save the pd-ctl output of the running cluster, and ask again with `--state`. This prints the commands that save it:',
   ),
   tiflash: tr(
     'Some data of TiFlash is out of reach. TiKV does not depend on TiFlash, so transactions go on.',
   ),
   load: tr('The remaining nodes must take over the requests and the data of the failed ones.'),
+  simulate: tr('See how this failure affects the applications, and what to do about it:'),
   sentence: tr('{due}.'),
 };
 
@@ -133,6 +134,7 @@ function verdictStatements(result: WhyResult, lead: Lead): Statement[] {
     placed: lead === 'scheduling' ? has('obstacle') : !overall?.regions.helped,
     moves:
       lead === 'scheduling' ? isExplained && !refuses : !refuses || found.length > 0 || notUp !== undefined,
+    'no-load': outcome.status === 'warning' || outcome.status === 'failed',
     stuck: Boolean(overall?.regions.helped) || (isMade && outcome.decidedBy === 'scheduling'),
   };
   let hasReason = lead !== 'scheduling' || Boolean(store?.share?.isEmpty && store.share.cause);
@@ -198,7 +200,15 @@ function actionStatements(result: WhyResult, options: SummaryOptions): Statement
     title: formatIn(options.language)(messages.collect),
     commands: [commandForSameCluster(result, options, 'collect')],
   };
-  const steps = stepStatements('next', isUnseen(result) ? [...result.next, collect] : result.next);
+  const simulate = {
+    title: formatIn(options.language)(messages.simulate),
+    commands: [commandForSameCluster(result, options, 'simulate', '--fail', result.failed.join(','))],
+  };
+  const steps = stepStatements('next', [
+    ...result.next,
+    ...(isUnseen(result) ? [collect] : []),
+    ...(result.next.length === 0 && lossReason(result).length > 0 ? [simulate] : []),
+  ]);
   // The steps are in order, so the limit must not drop one that comes before a vital one.
   const last = steps.findLastIndex(({ rank }) => rank === 'vital');
   return steps.map((step, at) => (at < last && step.rank === 'main' ? { ...step, rank: 'vital' } : step));

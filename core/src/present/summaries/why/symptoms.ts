@@ -30,7 +30,7 @@ const messages = {
   because: tr('{symptom}: {cause}'),
   noProof: tr('The input does not show the cause.'),
   notMoved: tr('The input does not show why PD has not moved or rebuilt these replicas.'),
-  waste: tr('The input does not show whether space is wasted. Some could be taken by {causes}.'),
+  waste: tr('The input does not show whether space is wasted. Some space could be taken by {causes}.'),
   onlyCause: tr('It may be {causes}.'),
   likeliest: tr('The likeliest causes are {causes}.'),
   sameCause: tr('This has the same cause.'),
@@ -38,6 +38,8 @@ const messages = {
   sameOrOther: tr('The cause may be the same, or else {causes}.'),
   oneMore: tr('Store {stores} is in the same situation.'),
   severalMore: tr('The stores {stores} are in the same situation.'),
+  appliesToOne: tr('This explanation is about store {stores}.'),
+  appliesToAll: tr('This applies to the stores {stores}.'),
   unseen: tr('Other possible causes are {causes}.'),
   ruledOut: tr('These causes were ruled out: {causes}.'),
   sentence: tr('{symptom}.'),
@@ -55,8 +57,8 @@ const measures: Readonly<Record<SymptomName, Measure>> = {
   },
 };
 
-/** The first screen has a line for so many odd stores, usual stores and unseen causes. */
-const shownCounts = { odd: 3, usual: 2, unseen: 3 };
+/** The first screen has a line for so many odd stores, usual stores and unseen causes, and names so many alike stores. */
+const shownCounts = { odd: 3, usual: 2, unseen: 3, named: 4 };
 
 const isAboutRepair = (what: SymptomName) => what === 'not-repaired' || what === 'not-leaving';
 
@@ -119,10 +121,7 @@ export function symptomStatements(
   const groups = groupBy(symptoms, ({ what, causes }) => `${what} ${causes.map(({ status }) => status)}`);
   return [...groups.values()].flatMap(([symptom, ...others], at): Statement[] => {
     const { found, possible, further, ruledOut } = causeWords(symptom, at > 0 ? symptoms[0] : undefined);
-    const stores = abbreviatedList(
-      others.map(({ subject }) => subject),
-      3,
-    );
+    const stores = storeNames(others);
     const likewise =
       others.length > 0 && message(others.length === 1 ? messages.oneMore : messages.severalMore, { stores });
     const sentence = message(messages.sentence, { symptom: symptom.text });
@@ -155,6 +154,18 @@ export function symptomStatements(
         ...statementsOf({ id: 'ruled-out', topic, part: 'why' }, rest),
       ];
     }
+    // A headline that counts several stores names none of them.
+    const isCounted = symptoms.some(
+      (one) =>
+        one !== symptom &&
+        one.what === symptom.what &&
+        one.subject !== symptom.subject &&
+        isHarmless(one) === isHarmless(symptom),
+    );
+    const areAlike = others.length > 0 && others.every((one) => causeTexts(one) === causeTexts(symptom));
+    const scope = areAlike
+      ? message(messages.appliesToAll, { stores: storeNames([symptom, ...others]) })
+      : paragraph([message(messages.appliesToOne, { stores: symptom.subject }), likewise || '']);
     return [
       ...found.map(
         (cause, index): Statement => ({
@@ -166,11 +177,23 @@ export function symptomStatements(
         }),
       ),
       ...statementsOf({ id: 'possible-causes', topic, part: 'reason', rank: 'vital' }, possible),
-      ...statementsOf({ id: 'likewise', topic: 'symptoms:others', part: 'also', rank: 'vital' }, likewise),
+      ...statementsOf(
+        { id: 'likewise', topic: 'symptoms:others', part: 'reason', rank: 'vital' },
+        isCounted && scope,
+      ),
       ...details,
     ];
   });
 }
+
+function storeNames(symptoms: readonly SymptomResult[]): Message {
+  return abbreviatedList(
+    symptoms.map(({ subject }) => subject),
+    shownCounts.named,
+  );
+}
+
+const causeTexts = ({ causes }: SymptomResult) => causes.map(({ text }) => text).join();
 
 type CauseWords = Record<'found' | 'likeliest', readonly CauseResult[]> &
   Record<'possible' | 'further' | 'ruledOut', Message | undefined>;

@@ -92,7 +92,7 @@ formulas: { crossing_traffic: 1 MiB/s, mean_load: 1 }`);
     assertNear(size.costPerMonth, 5335.42);
     assert.match(
       size.priceSource ?? '',
-      /^GCP list prices for europe-west4, .*full month, as of 2026-07-30\.$/,
+      /^The costs are GCP list prices for europe-west4, .*full month, as of 2026-07-30\.$/,
     );
   });
 

@@ -59,13 +59,13 @@ describe('the CPU time of a query', () => {
       'a running cluster',
       busy,
       '',
-      /takes [\d.]+ ms on TiDB\. With cached .* 2 TiDB of today’s size would do\. .*Measure TiDB’s peak CPU/,
+      /query is [\d.]+ ms on TiDB\. With cached .* 2 TiDB of today’s size would be enough\. .*Measure TiDB’s peak CPU/,
     ],
     [
       'a new cluster',
       busy,
       '# regionwise: deployed=no',
-      /2 TiDB of today’s size would do\. .* trial with real traffic/,
+      /2 TiDB of today’s size would be enough\. .* trial with real traffic/,
     ],
     [
       'prepared statements',

@@ -110,7 +110,7 @@ const actions: readonly (readonly [RegExp, Action])[] = [
   [/^List the zones of the Kubernetes Nodes under `sites`/, ({ saved }) => saved.add('sites')],
   [/^Spread the TiKV Pods evenly over the zones/, (estate) => constrain(estate, 'tikv', 'zone')],
   [/Save the output of `pd-ctl store`/, ({ saved }) => saved.add('stores')],
-  [/^Save where the Pods run/, ({ saved }) => saved.add('pods')],
+  [/^Save the lists of the Pods/, ({ saved }) => saved.add('pods')],
   [/^See what happens|^Find out /, () => undefined],
 
   [/Add stores, or use fewer replicas/, (estate) => add(estate, 'tikv', storesLack(estate))],

@@ -26,7 +26,7 @@ describe('the first step of survive on the way to a ✓', () => {
     ['5 replicas on 4, 1 and 1 stores', { ...zones, statedIn: 'nothing', replicas: 5, tikv: '11 14 15 16 21 31' }, 'Add 1 TiKV outside zone z1.'],
     ['zones that only the plan file names', { ...zones, levels: 'host', tikv: '11 14 21 31' }, 'Give each store a label zone. Add zone to PD’s location-labels, before host.'],
     ['zones that no file names', { goal: 'zone', statedIn: 'plan', levels: '' }, 'Give each store a label zone. Add zone to PD’s location-labels.'],
-    ['Pods that may share a Node', { deployer: 'operator', levels: '' }, 'Save where the Pods run, and ask again with both files.'],
+    ['Pods that may share a Node', { deployer: 'operator', levels: '' }, 'Save the lists of the Pods and of the Nodes, which show where the Pods run. Then ask again with both files.'],
     ['three PD beside a store with a type', { levels: 'zone host type', pd: '11 11 11', tikv: '11 14 15' }, '3 of 3 PD members are on 10.0.0.41.'],
   ];
   for (const [name, differences, step] of rows)

@@ -20,17 +20,21 @@ const messages = {
   ),
   lookAtPeers: tr('Check which peers of the Regions without a quorum are down. All stores are up.'),
   copiesMissing: tr('Bring back {stores}.'),
-  copiesRebuilt: tr('Bring back {stores}. Until then, the other stores need room for more data.'),
+  copiesRebuilt: tr(
+    'Bring back {stores}. If that takes long, PD rebuilds the replicas on the other stores, which then need room for more data.',
+  ),
   otherStores: tr('Do not stop or remove another store before that.'),
-  others: tr('Start {servers} too.'),
+  others: tr('Start the other nodes that are down: {servers}.'),
   tidb: tr('Bring back at least one TiDB server.'),
   tiproxy: tr('Bring back at least one TiProxy.'),
 };
 
 /** The step for an unknown majority, by PD's state in the guessed zones. */
 const lookAtPd = {
-  quorum: tr('Confirm that PD still has its majority, because its zones are unknown.'),
-  lost: tr('Check which PD members are up. Their zones are unknown. By their subnets, PD has no majority.'),
+  quorum: tr('Confirm that PD still has its majority, because the zones of its members are unknown.'),
+  lost: tr(
+    'Check which PD members are up. Their zones are unknown, but their subnets suggest that PD has no majority.',
+  ),
   unknown: tr('Check which PD members are up. It is unknown whether PD still has a majority.'),
 };
 

@@ -13,7 +13,7 @@ const messages = {
     'For planned work, stop {stores} one at a time. Together they hold the majority of some Regions.',
   ),
   eachUp: tr(
-    'Wait until each is Up, not busy, and has had no pending or down peer for a minute.<cli> `regionwise maintenance` prints these waits.</cli>',
+    'Before you stop the next store, wait until the last one is Up, is not busy, and has had no pending or down peer for a minute.<cli> `regionwise maintenance` prints the commands for that.</cli>',
   ),
   raiseDownTime: tr(
     'For planned work, raise max-store-down-time first, so that PD does not rebuild the replicas.',

@@ -49,7 +49,7 @@ export const adviseOnPartialFailures = adviserFor(
   {
     reason: 'hanging',
     title: tr(
-      'Kill the hanging process of {stores}, or power off its machine. That wakes the Regions that still hibernate.',
+      'Kill the hanging process of {stores}, or power off its machine. The Regions that still hibernate then wake up and elect new leaders.',
     ),
     commands: () => [],
     warning: tr('Evicting leaders does not work on a hanging store.'),
@@ -62,7 +62,7 @@ export const adviseOnPartialFailures = adviserFor(
   },
 );
 
-const skipIfIntended = tr('Skip this while a backup, a restore or maintenance needs this setting.');
+const skipIfIntended = tr('Skip this while a backup, a restore or maintenance needs the current value.');
 
 const settingRemedies: readonly Remedy[] = [
   {
@@ -101,13 +101,13 @@ const settingRemedies: readonly Remedy[] = [
 const adviseOnSchedulers = adviserFor(
   {
     reason: 'leaders-held',
-    title: tr('Remove {stores} from {name}. A restart or maintenance left it there.'),
+    title: tr('Remove {stores} from {name}, which is probably left over from a restart or maintenance.'),
     commands: ({ setting = '' }) => [removeScheduler(setting)],
     warning: tr('Skip this while the store is being restarted, upgraded or emptied.'),
   },
   {
     reason: 'scheduler-off',
-    title: tr('Start {name} again. No other scheduler does its work.'),
+    title: tr('Start {name} again.'),
     commands: ({ setting = '' }) => [addScheduler(setting)],
     warning: tr('Skip this while a backup, a restore or maintenance needs it off.'),
   },
@@ -160,13 +160,15 @@ const adviseComparingWithDf = adviserFor({
   title: tr('Check with `df` on {stores} that the disk is really full.'),
   commands: ({ stores }, trouble) => stores.slice(0, 1).map((id) => diskUsage(trouble, id)),
   warning: tr(
-    'TiKV counts neither the space that a file system saves by compression, nor any beyond `raftstore.capacity`.',
+    'TiKV can report a full disk that still has room, if the file system uses compression or `raftstore.capacity` is below the disk’s size.',
   ),
 });
 
 const adviseDroppingTables = adviserFor({
   reason: 'disk-full',
-  title: tr('Only if `df` agrees, drop or truncate unused tables. TiKV still accepts that on a full disk.'),
+  title: tr(
+    'Only if `df` shows a full disk too, drop or truncate unused tables. TiKV still accepts DROP and TRUNCATE.',
+  ),
   commands: (_, { tidbAddress }) => [
     mysqlCommand(tidbAddress, largestTables),
     mysqlCommand(tidbAddress, `DROP TABLE \${DATABASE}.\${TABLE}`),

@@ -11,9 +11,11 @@ import { leavingStores } from '../trouble';
 const messages = {
   add: tr('Add a store. No other store can take the replicas that are left on {stores}.'),
   addTiflash: tr('Or add a TiFlash node to take the replicas that are left on {stores}.'),
-  doNotForce: tr('Do not stop it or scale it in with --force. Its replicas are still needed.'),
-  forceInVain: tr('Do not scale it in with --force. PD would still wait for it.'),
-  cancel: tr('Or keep {stores}, and cancel its removal.'),
+  doNotForce: tr(
+    'Do not stop the leaving store or scale it in with --force, because its replicas are still needed.',
+  ),
+  forceInVain: tr('Do not scale in the leaving store with --force, because PD would still wait for it.'),
+  cancel: tr('You can instead cancel the removal of {stores}, so that its replicas need not move.'),
   tooLate: tr('This does not work once the store is Tombstone.'),
 };
 

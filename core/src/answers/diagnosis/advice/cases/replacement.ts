@@ -19,10 +19,12 @@ const messages = {
   scaleInIfLost: tr('Only if {nodes} can never start again, scale in once the new stores are up.'),
   forgotten: tr('Remove {nodes} from PD too. TiUP removed it by force, but PD still counts its replicas.'),
   emptied: tr('Remove {nodes}. No replica is left there.'),
-  startInstead: tr('To keep using it, start it instead.'),
+  startInstead: tr('If you want to keep the store, start it again instead.'),
   notInFile: tr('Skip this if it belongs to the cluster and is only missing from this file.'),
   deletesData: tr('Removing a node deletes its data.'),
-  prune: tr('Wait for the state Tombstone, then prune {nodes}. --force skips the dead machines.'),
+  prune: tr(
+    'Wait for the state Tombstone, then prune {nodes}. With --force, TiUP skips the machines that it cannot reach.',
+  ),
   endsWithError: tr(
     'Removing a node deletes its data. If scale-out fails on a dead machine, go on once the new nodes are Up.',
   ),

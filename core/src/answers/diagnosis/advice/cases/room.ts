@@ -20,7 +20,9 @@ interface StepTexts {
 const textsByReason: Readonly<Partial<Record<ObstacleReason, StepTexts>>> = {
   'low-space': {
     title: tr('Free or enlarge the disk of {stores}, or add {another}.'),
-    unless: tr('Do not delete data files or raise low-space-ratio. A store stops when its disk is full.'),
+    unless: tr(
+      'Do not delete data files. Do not raise low-space-ratio either, because a store stops when its disk is full.',
+    ),
   },
   'too-few-stores': {
     title: tr('Add a store. There are fewer stores than replicas.'),
@@ -30,13 +32,13 @@ const textsByReason: Readonly<Partial<Record<ObstacleReason, StepTexts>>> = {
     unless: tr('Do not scale in a store before that.'),
   },
   'isolation-level': {
-    title: tr(
-      'Add a store in the {level} that lacks its replica, or in a new {level}. Each other one has a replica already.',
-    ),
+    title: tr('Add a store in the {level} that lacks a replica, or in a new {level}.'),
     ifFailed: tr(
-      'If {failed} cannot come back, add a store in the {level} that lacks its replica, or in a new {level}.',
+      'If {failed} cannot come back, add a store in the {level} that lacks a replica, or in a new {level}.',
     ),
-    unless: tr('Do not turn off isolation-level, or one {level} can hold two replicas.'),
+    unless: tr(
+      'Do not turn off isolation-level, because one {level} could then hold two replicas of a Region.',
+    ),
   },
   'label-constraint': {
     title: tr('Add a store with the labels that {rule} asks for.'),

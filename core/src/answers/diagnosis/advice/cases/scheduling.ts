@@ -27,10 +27,10 @@ const messages = {
   lostPlace: tr('the lost location'),
   restart: tr('Do not restart a healthy Pod of {sets}, because it would stay Pending.'),
   untilDeleted: tr(
-    'For {sets}, that ends when the lost Nodes return. Deleting their objects ends it too, but lets a majority gather in one place.',
+    'Pods of {sets} can start again when the lost Nodes return. Deleting those Node objects also lets them start, but one zone or Node can then get a majority.',
   ),
   untilAdded: tr(
-    'Pods of {sets} then need a new Node that their constraints allow. An autoscaler may add one.',
+    'Pending Pods of {sets} need a new Node that their scheduling constraints allow. An autoscaler may add one.',
   ),
   deleteNodes: tr(
     'Only if the lost Nodes do not return, delete their objects, so that Pods of {sets} can start.',

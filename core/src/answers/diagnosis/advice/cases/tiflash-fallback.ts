@@ -5,7 +5,9 @@ import { mysqlCommand } from '../../../actions/mysql';
 import type { Adviser } from '../advice';
 
 const messages = {
-  fallback: tr('Let queries fall back to TiKV until TiFlash is back. This applies to new connections.'),
+  fallback: tr(
+    'Let queries fall back to TiKV until TiFlash is back. The variable takes effect only for new connections.',
+  ),
   load: tr('Skip this if TiKV cannot take the extra scans. Set the variable back once TiFlash is up.'),
 };
 

@@ -42,7 +42,7 @@ function diskSizeText(evidence: EvidenceOf<'capacityBytes'>, store: StoreWith<'c
   const family = naturalByteFamily(store.capacityBytes);
   return message(
     tr(
-      'The store’s disk has {own}, and the mean is {mean}. PD balances by a score that counts the capacity and the free space.',
+      'The store has a disk of {own}, and the average disk has {mean}. PD balances the stores by their capacity and free space.',
     ),
     {
       own: printBytes(store.capacityBytes, family),
@@ -127,7 +127,11 @@ export const worseCompression = causeOf({
         ),
         cure: () =>
           evidence.step(
-            message(tr('If the disk gets too full, lower its Region weight.')),
+            message(
+              tr(
+                'If the disk gets too full, lower the store’s Region weight, so that PD moves some Regions away.',
+              ),
+            ),
             weightCommand(evidence, store, 'region', lowered),
           ),
       }

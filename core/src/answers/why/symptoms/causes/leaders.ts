@@ -64,7 +64,7 @@ const isSlowNow = byObstacle(
 /** A store stays evicted for a while after its score is 1 again, and no dump shows that. Source: evict_slow_store.go. */
 export const slowStore = causeOf({
   id: 'slow-store',
-  name: tr('a disk that is slow, or was a short while ago'),
+  name: tr('a slow disk (now or recently)'),
   fields: ['slowScore'],
   prove: (evidence, suspect) => {
     const { view } = evidence.described;
@@ -91,7 +91,7 @@ export const rejectLeader = causeOf({
         }),
         cure: () =>
           evidence.step(
-            message(tr('If these stores should lead, delete the property.')),
+            message(tr('If the stores with this label should have leaders, delete the label property.')),
             pdCommand(
               `config delete label-property reject-leader ${shellWord(label.key)} ${shellWord(label.value)}`,
             ),
@@ -148,7 +148,7 @@ export const leaderRule = causeOf({
   },
   look: [
     tr(
-      'Placement rules bind the leaders of some tables to certain stores, and PD cannot balance those. Check whether these tables make the difference.',
+      'Check which tables have their leaders on which store. Placement rules bind the leaders of some tables to certain stores, and PD cannot balance those leaders.',
     ),
     ({ tidbAddress }) => mysqlCommand(tidbAddress, leadersByTable),
   ],

@@ -70,7 +70,9 @@ export const emptyRegions = causeOf({
   prove: (evidence) =>
     evidence.median(figures.size) <= emptyRegionSizeMib * evidence.median(figures.regions) &&
     regionCountOf(evidence) >= initialRegionCount && {
-      text: message(tr('The Regions are empty, and PD does not balance empty Regions. Let PD merge them.')),
+      text: message(
+        tr('The cluster’s Regions are empty. PD merges empty Regions instead of balancing them.'),
+      ),
     },
 });
 
@@ -91,7 +93,7 @@ export const tinyStoreLimit = causeOf({
           evidence.step(
             message(
               tr(
-                'Raise the limit. Then restart the PD members one by one, because PD keeps waiting at the old rate.',
+                'Raise the store limit. Then restart the PD members one by one, because PD keeps the old rate until it restarts.',
               ),
             ),
             pdCommand(`store limit ${store.id} ${defaultPeersPerMinute.tikv}`),
@@ -115,7 +117,7 @@ export const missingLabel = causeOf({
       level !== undefined && {
         text: message(
           tr(
-            'The store has no label {level}, so PD counts it as being in the same {level} as every other store.',
+            'The store has no {level} label. PD counts it as being in the same {level} as every other store, and so prefers the stores that have the label.',
           ),
           { level },
         ),
@@ -123,7 +125,7 @@ export const missingLabel = causeOf({
           evidence.step(
             message(
               tr(
-                'Add {level} to the `server.labels` of this store.<cli> `regionwise change` then gives the steps.</cli>',
+                'Add a {level} label to the `server.labels` of this store.<cli> `regionwise change` then gives the steps that apply it to the running cluster.</cli>',
               ),
               { level },
             ),
@@ -227,7 +229,7 @@ export const unevenZones = causeOf({
         return {
           text: message(
             tr(
-              'PD keeps the replicas of a Region in different {level}s. This store’s {level} {name} has {count} of the {all} stores, and gets its share of the replicas however many stores it has.',
+              'PD keeps the replicas of a Region in different {level}s. So the fewer stores a {level} has, the more each of them holds. This store is in {level} {name}, which has {count} of the {all} stores.',
             ),
             { level, name, count: own.length, all: siblings.length },
           ),

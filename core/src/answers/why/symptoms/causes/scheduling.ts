@@ -83,13 +83,13 @@ const weightTexts = {
   leader: [
     tr('a leader weight'),
     tr(
-      'The store has a leader weight of {weight}, and the mean of all stores is {mean}. PD shares out the leaders by weight.',
+      'The store has a leader weight of {weight}, and the mean of all stores is {mean}. The higher its weight, the more leaders a store gets.',
     ),
   ],
   region: [
     tr('a Region weight'),
     tr(
-      'The store has a Region weight of {weight}, and the mean of all stores is {mean}. PD shares out the Regions by weight.',
+      'The store has a Region weight of {weight}, and the mean of all stores is {mean}. The higher its weight, the more Regions a store gets.',
     ),
   ],
 } as const;
