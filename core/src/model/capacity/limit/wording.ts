@@ -43,7 +43,7 @@ const sentences = {
 const diskSentences = {
   now: tr('{subject} is at {use}, but only {limit} is available for data.'),
   later: tr(
-    '{subject} is at {use}. After such a loss, a disk may be up to {limit} full, which is enough until {month}.',
+    '{subject} is at {use}. After such a loss, up to {limit} is acceptable, and the disk would be above that from {month}.',
   ),
   filled: tr(
     '{subject} fills to {limit}. PD then puts further replicas on other disks, which have room for them.',
@@ -51,7 +51,7 @@ const diskSentences = {
   filledUntil: tr(
     '{subject} fills to {limit}. PD then puts further replicas on other disks, which have room for them until {month}.',
   ),
-  never: tr('{subject} is at {use}. After such a loss, a disk may be up to {limit} full.'),
+  never: tr('{subject} is at {use}. After such a loss, up to {limit} is acceptable.'),
 };
 
 /**
