@@ -144,7 +144,8 @@ export function summaryOf(result: Answer, options: SummaryOptions, listed: Liste
           ...stepStatements('measure-guess', [{ title: guess.advice, commands: [], keys: [guess.key] }]),
         )
       : []),
-    ...own.filter(isStep),
+    // For a failure that is only imagined, the last line of a screen counts the steps that replace the nodes.
+    ...own.filter(isStep).filter(({ id }, index) => !(parts.todoTitle && id === 'replacement' && index > 0)),
   ];
   // A headline that a shared condition gives needs its own reason and step, unless the command has them.
   const lacks = (part: Part) => !own.some((one) => one.part === part && (one.rank ?? 'detail') !== 'detail');
@@ -244,9 +245,7 @@ export function stepStatements(id: string, steps: readonly NextStep[], rank: Ran
     const waits = procedure !== undefined || (isFallback && index > 0);
     const action = { id, topic: `step:${id}-${index}`, part: 'todo', text: title, step } as const;
     const own: Statement = { ...action, rank: waits ? 'detail' : isVital ? vital : rank };
-    // Anybody would replace a dead node, so after another step only the last line of a screen counts those steps.
-    const isObvious = procedure === 'replacement' && isFallback && index > 0;
-    if (procedure === undefined || isObvious || steps.findIndex((one) => one.procedure === procedure) < index)
+    if (procedure === undefined || steps.findIndex((one) => one.procedure === procedure) < index)
       return [own];
     const digest: Statement = {
       id: procedure,

@@ -37,7 +37,7 @@ function shown(summary: Summary): string {
 describe('the statements of survive', () => {
   // biome-ignore format: a table
   for (const [name, layout, asked, ids, reason] of [
-    ['a sound cluster', {}, {}, 'reason survives, todo simulate', /at least 2 of its 3 replicas/],
+    ['a sound cluster', {}, {}, 'reason survives', /at least 2 of its 3 replicas/],
     ['TiKV in two zones', { tikv: '1122' }, {}, 'reason harm, todo cure, todo simulate', /only 2 zones, so one zone holds 2 of/],
     ['two PD in one zone', { pd: '112' }, {}, 'reason harm, todo fix-errors', /Without zone z1, PD has only 1 of its 3/],
     ['a zone that is down', {}, { down: ['zone=z1'], require: 'zone' }, 'reason harm, reason serves, why already-down, todo bring-back, todo simulate', /Service goes on/],
