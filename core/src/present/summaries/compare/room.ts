@@ -17,9 +17,11 @@ import { differsInSpace, unsizedRatio } from '../../../model/results/proposal/sp
 
 const messages = {
   lower: tr(
-    'With {option}, TiKV’s disks may fill only to {after} instead of {before}, so they hold less data.',
+    'With {option}, TiKV’s disks can be filled only to {after} instead of {before}, so they hold less data.',
   ),
-  higher: tr('With {option}, TiKV’s disks may fill to {after} instead of {before}, so they hold more data.'),
+  higher: tr(
+    'With {option}, TiKV’s disks can be filled to {after} instead of {before}, so they hold more data.',
+  ),
   repair: tr('This limit leaves room to rebuild lost replicas.'),
   confined: tr('The limit falls because fewer stores can take over the replicas of a failed one.'),
   fits: tr('Today’s data still fits.'),

@@ -29,7 +29,7 @@ const messages = {
   seeRisks: tr('See the steps of the change, and what to watch out for:'),
   seeRefusal: tr('See why the change is not safe, and what to do instead:'),
   holdBack: tr('Do not make this change as it is.'),
-  today: tr('Today, {verdict}.'),
+  today: tr('Today, {sentence}'),
   settleDoubt: tr('See which facts the files lack, and how to add them:'),
   changeRisk: tr('The change plan has a risk. {risk}'),
   changeDoubt: tr('The change plan may not be safe. {risk}'),
@@ -83,7 +83,7 @@ export function compareStatements(
     ),
     ...statementsOf(
       { id: 'ended-cause', topic: 'cause:ended', part: 'why', rank: 'main' },
-      ended && message(messages.today, { verdict: asClause(ended) }),
+      ended && message(messages.today, { sentence: asClause(ended) }),
     ),
     ...statementsOf({ id: 'room', topic: 'cause:room', part: 'why', rank: 'main' }, roomReason(result)),
     ...statementsOf({ id: 'queues', topic: 'cause:queues', part: 'why', rank: 'main' }, queueReason(result)),

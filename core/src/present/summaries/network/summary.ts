@@ -8,6 +8,7 @@ import { type RequestKind, requestKinds } from '../../../model/network/hops';
 import { linkTitle, partName } from '../../../model/results/names';
 import type { LinkResult, NetworkResult, SiteWaits } from '../../../model/results/network/network-result';
 import type { NextStep } from '../../../model/results/next-step';
+import { busyShare } from '../../../model/results/overload';
 import { remarksOf } from '../../../model/results/statements/remark';
 import { isBusyLink } from '../../../model/sizing/link-traffic';
 import { asSentence } from '../../screen';
@@ -25,7 +26,9 @@ import {
 const messages = {
   without: tr('without {failed}'),
   links: tr('Between two sites, each round trip takes the time of their link:'),
-  busy: tr('That link has {bandwidth}, and its traffic is estimated at {traffic}.'),
+  busy: tr(
+    'That link has only {bandwidth}. Its traffic is estimated at {traffic}, and should stay below {share} of the bandwidth.',
+  ),
   widen: tr('Measure the peak traffic on that link. If the estimate is right, raise the link’s bandwidth.'),
   move: tr('To shorten the waits, move the leaders.'),
   tryFirst: tr('This command shows the whole effect before you change anything:'),
@@ -92,6 +95,7 @@ export function networkSummary(result: NetworkResult, options: SummaryOptions): 
         { id: 'link-traffic', topic: 'links:traffic', part: 'reason', rank: 'main' },
         busiest &&
           message(messages.busy, {
+            share: printShare(busyShare),
             bandwidth: printBandwidth(busiest.bandwidth ?? 0),
             traffic: printTraffic(busiest.bytesPerSecond?.mid ?? 0),
           }),
