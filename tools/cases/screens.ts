@@ -11,6 +11,7 @@ import { inCopyOf } from './copy';
 import { flawsOf, gapFinder } from './flaws';
 import type { Product } from './products';
 import { readingFlawsOf } from './reading-flaws';
+import { ruleFlawsOf } from './rule-flaws';
 
 /** Returns the arguments of a run without `--all` and `--format json`. */
 export function firstScreenArgs({ args }: Run): string[] {
@@ -59,7 +60,7 @@ export function faultsOfScreens(folder: string, screens: readonly string[], rewr
   const path = join(folder, screensFile);
   const shown = [...new Set(screens)].join('\n');
   if (rewrites) writeFileSync(path, shown);
-  const flaws = [...flawsOf(shown), ...gapsOf()(shown), ...readingFlawsOf(shown)];
+  const flaws = [...flawsOf(shown), ...gapsOf()(shown), ...readingFlawsOf(shown), ...ruleFlawsOf(shown)];
   return [...flaws.map(({ kind, text }) => `A screen has ${kind}: ${text}`), ...diffOf(path, shown)];
 }
 
