@@ -65,7 +65,6 @@ function manifestItems({ bin, contributes }: Manifest): string[] {
 function bundleItems(code: string): string[] {
   const all = (pattern: RegExp) => code.match(pattern) ?? [];
   return [
-    ...prefixed('lsp request ', all(/(?<=")regionwise\/[a-zA-Z]+(?=")/g)),
     ...prefixed('environment ', all(/(?<=env\.)REGIONWISE_[A-Z_]+/g)),
     ...prefixed('comment ', all(/regionwise-disable-[a-z-]*[a-z]/g)),
   ];
