@@ -73,7 +73,7 @@ describe('slow stores', () => {
   for (const count of [1, 2, 3])
     it(`${count === 1 ? 'lose' : 'keep'} their leaders if there are ${count}`, () => {
       const { verdict, next } = resultOf(why([listed(9, count, { slow_score: 100 })]));
-      assert.equal(/keep theirs/.test(verdict.sentence), count > 1);
+      assert.equal(/keep their leaders/.test(verdict.sentence), count > 1);
       assert.match(next[0]?.title ?? '', count > 1 ? /^Evict the leaders/ : /PD moves the leaders back/);
     });
 });
