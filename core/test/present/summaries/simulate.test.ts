@@ -23,20 +23,10 @@ const [oneStore, twoStores] = [failing('store=a1:20160'), failing('store=a1:2016
 
 describe('the statements of simulate', () => {
   const rows = [
-    ['a store fails', oneStore, '', 'survival | downtime repair | If this happens: next replacement'],
-    [
-      'the goal is missed',
-      oneStore,
-      'objectives: { rto: 1 s }',
-      'downtime | repair | If this happens: next replacement',
-    ],
-    ['two stores fail', twoStores, '', 'outage | repair | If this happens: next recovery'],
-    [
-      'two PD fail',
-      failing('pd=a1:2379,pd=a2:2379'),
-      '',
-      'outage | repair | If this happens: next pd-recovery',
-    ],
+    ['a store fails', oneStore, '', 'survival | downtime repair | If this happens: next'],
+    ['the goal is missed', oneStore, 'objectives: { rto: 1 s }', 'downtime | repair | If this happens: next'],
+    ['two stores fail', twoStores, '', 'outage |  | If this happens: next recovery'],
+    ['two PD fail', failing('pd=a1:2379,pd=a2:2379'), '', 'outage |  | If this happens: next pd-recovery'],
     [
       'an expectation is met',
       `${failing('tidb=a1:4000')}\nexpect: [{ lost: "= 0" }]`,
@@ -47,7 +37,7 @@ describe('the statements of simulate', () => {
       'a scale-in is refused',
       'events: [{ at: 0 s, do: scaleIn, store: "a1:20160" }]',
       '',
-      'blocked-operation |  | ',
+      'blocked-operation |  | To do: prevent',
     ],
   ] as const;
   for (const [name, scenario, goal, wanted] of rows)
