@@ -80,7 +80,10 @@ describe('the overview of a change', () => {
       zoned(3, 2),
       zoned(3, 2).replace('host: 10.0.1.2', 'host: 10.0.1.2\n    data_dir: /new'),
       /./,
-      ['~ tikv 10.0.1.2:20160  (removed, and then added again)'],
+      [
+        '~ tikv 10.0.1.2:20160 data_dir  (not set) → /new',
+        '~ tikv 10.0.1.2:20160  (removed, and then added again)',
+      ],
     ],
     ['nothing changes', zoned(3, 2), zoned(3, 2), /^There is nothing to do\./, []],
   ];

@@ -67,7 +67,7 @@ describe('what new nodes buy', () => {
       'a repair',
       { zones: [1, 1, 1] },
       { zones: [2, 2, 2] },
-      /9\.4 TB instead of 4\.7 TB, or for 4\.7 TB .*repair/,
+      /9\.4 TB instead of 4\.7 TB\. .*repair.* 4\.7 TB/,
     ],
     ['a spare zone', { zones: [2, 2, 2] }, { zones: [2, 2, 2, 1] }, /room/],
     ['QPS', { zones: [4, 4, 4] }, { zones: [4, 4, 4], tidb: 4 }, /new TiDB, .* QPS instead of/],

@@ -21,7 +21,7 @@ const refusal = 'PD refuses to remove TiFlash';
 // Source: tikv/pd, checkReplicaBeforeOfflineStore, which is the same in all tags from v6.1.0 to v8.5.7.
 table('the removal of a TiFlash from a cluster with few stores', [
   ['is refused if one store would be left', small(1), small(0), [refusal, 'max-replicas to 1'], ['scale-in']],
-  ['is refused if two would be left', small(2), small(1), [refusal, 'would be 2']],
+  ['is refused if two would be left', small(2), small(1), [refusal, 'only 2 would be left']],
   ['counts the other TiFlash', small(3), small(2), ['tiup scale-in'], [refusal]],
   ['counts all that leave together', small(3), small(1), [refusal]],
   ['is refused from v6.1.0 on', small(1, { version: 'v6.1.0' }), small(0, { version: 'v6.1.0' }), [refusal]],
