@@ -79,6 +79,7 @@ export function composeScreen(summary: Summary, language: Language, extent: Exte
   const isWhole = extent === 'all' || extent === 'rest';
   const statements = summary.statements
     .flatMap((one) => one.standsFor?.(isWhole) ?? one)
+    .filter(({ isExtra }) => !(isExtra && extent === 'first'))
     .map(
       (one): Statement =>
         extent === 'first' && one.row ? { ...one, ...one.row, part: 'figures', rank: 'vital' } : one,

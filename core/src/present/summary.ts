@@ -54,6 +54,8 @@ export interface Statement extends Omit<Remark, 'text'> {
   readonly step?: Omit<NextStep, 'title'> | undefined;
   /** True for an action that can replace the one before it. It gets no number. */
   readonly isAlternative?: boolean | undefined;
+  /** True for an action that only shows more. A page has its button, and a first screen leaves it out. */
+  readonly isExtra?: boolean | undefined;
   /** True for an action that sums up further ones. It is left out wherever those are shown. */
   readonly isDigest?: boolean | undefined;
   /**

@@ -44,6 +44,7 @@ const messages = {
   everyLink: tr('every link'),
   causes: tr('causes of outage'),
   policies: tr('the data under each policy or rule'),
+  more: tr('To learn more'),
 };
 
 /** Returns the effect of the worst failure of each level, from the finest level to the coarsest. */
@@ -66,10 +67,11 @@ export function surviveSummary(
     messages.example,
   ];
   const columns = headings.slice(0, hasExamples ? 4 : 3).map((heading) => leftColumn(format(heading)));
-  // After a ✓, a step that only simulates a row of the table is no task.
-  const statements = surviveStatements(result, levels, options).filter(
-    ({ id }) => result.outcome.status !== 'ok' || !['simulate', 'cut-link'].includes(id),
-  );
+  const statements = surviveStatements(result, levels, options);
+  // After a ✓, the only step just shows more, and is no task.
+  const needsNothing =
+    result.outcome.status === 'ok' &&
+    statements.every(({ part, id }) => part !== 'todo' || ['simulate', 'cut-link'].includes(id));
   const more = [
     yearly?.outageMs && messages.causes,
     worstLink && messages.everyLink,
@@ -86,8 +88,11 @@ export function surviveSummary(
       table: withNarrowExamples({ columns, rows: rows.map((row) => row.slice(0, columns.length)) }, language),
     }),
     keyFigures: () => surviveKeyFigures(result, levels, options.downtime),
-    statements,
+    statements: statements.map((one) =>
+      needsNothing && one.part === 'todo' ? { ...one, isExtra: true } : one,
+    ),
     isUrgent: statements.some(({ id }) => id === 'bring-back'),
+    todoTitle: needsNothing ? messages.more : undefined,
     more: more.flatMap((template) => (template ? message(template) : [])),
     sections: () => [
       ...yearlySections(result.yearly, format),
