@@ -122,7 +122,7 @@ describe('the advice on the leaders', () => {
       'has no edit beside rules of the user’s own',
       { sites, plan: inBonn, rules: [['voter', 3, ...sites]] },
       null,
-      /waits 6 ms\..* does not apply/,
+      /waits 6 ms\..* with a placement policy/,
     ],
     [
       'moves only PD’s leader if the others are in place',
