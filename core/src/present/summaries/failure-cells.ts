@@ -32,6 +32,7 @@ const messages = {
   downUnder: tr('{share} of data under {names} down'),
   lostUnder: tr('{share} of data under {names} lost'),
   unwritable: tr('writes fail: a disk is full'),
+  narrowWaits: tr('waits until it is back'),
   notNeeded: tr('not needed'),
   automatic: tr('automatic'),
   likelyRepair: tr('probably automatic'),
@@ -159,6 +160,10 @@ export function repairCell(failure: FailureResult, language: Language, isOfPods 
   const recovery = recoveryOf(failure);
   const tiflashOutcome = healing.tiflash?.outcome;
   // `lacking` is set only if full disks block the repair.
+  if (recovery === 'missing' && healing.lacking === undefined && domains.length === 1) {
+    const narrow = { ...unmarked(format(messages.narrowWaits)), sentence: '' };
+    return { ...unmarked(blockedText('waits')), narrow };
+  }
   if (recovery === 'missing')
     return unmarked(blockedText(healing.lacking === undefined ? 'waits' : 'no-room'));
   if (probablyRepairs(failure)) return unmarked(format(messages.likelyRepair));
