@@ -172,7 +172,7 @@ describe('the price of a repair across zones', () => {
         [2, 2],
       ],
       'host',
-      /fills the other disks in zone z1, .* replacement in zone z1/,
+      /fills the other disks in zone z1\. .* replacement in zone z1/,
     ],
     [
       [[1], [2, 2], [2, 2], [2, 2]],
