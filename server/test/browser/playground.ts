@@ -57,7 +57,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await verdict(page, /Survives the loss of any one zone .* Disks 18 % full of 2 TB/);
     await report(page).getByRole('tab', { name: 'Failures' }).click();
     await report(page).locator('.panel.open [id$="-others"] > summary').click();
-    await verdict(page, /one zone ✓ stays up – waits for the zone/i);
+    await verdict(page, /one zone ✓ stays up – waits until the zone is back/i);
     await page.locator('.editor:visible').getByText('replication.isolation-level').click();
     await page.keyboard.press('Home');
     await page.keyboard.press('Shift+End');

@@ -55,7 +55,7 @@ export async function reshape(page: Page, tally: Tally): Promise<void> {
     await button('Propose').click();
     await counts(/One region fails/);
     await tab.getByText(/steps to get there/).waitFor();
-    await tab.locator('.verdict', { hasText: 'of west, but not of east' }).waitFor();
+    await tab.locator('.verdict', { hasText: 'of region west, but not of east' }).waitFor();
     await tab.locator('[data-figure=machines]', { hasText: /24.*today: 16/ }).waitFor();
     await screenshot('cities');
     const equalRow = tab.locator('tr', { hasText: 'One machine fails' });

@@ -47,7 +47,7 @@ describe('what to measure next', () => {
     assert.equal(first?.key, 'observed.tidbCpu');
     assert.equal(
       first?.sentence,
-      `TiDB’s CPU is estimated, so you may need up to ${first?.before.high} TiDB. Measure its use at the peak.`,
+      `TiDB’s CPU is estimated, so you may need up to ${first?.before.high} TiDB. Measure the CPU use at peak load.`,
     );
   });
 });

@@ -11,10 +11,10 @@ describe('a first screen', () => {
     ['size shop/topology.yaml', /^ {2}shop\/topology\.yaml$/m, false],
     ['size shop', /^ {2}shop\/topology\.yaml$/m, false],
     ['survive shop --require zone', /^ +Safe:/m, false],
-    ['survive shop --require zone', /assumed to carry the load/, true],
+    ['survive shop --require zone', /assumed to carry the load|Load +not checked/, true],
     ['survive shop --require zone --down host=h1-1', /^✕ /m, true],
     ['simulate shop --fail host=h1-2', /Peak load +unknown/, false],
-    ['simulate shop --fail host=h1-2', /assumed to carry the load/, true],
+    ['simulate shop --fail host=h1-2', /assumed to carry the load|Load +not checked/, true],
     ['simulate shop --fail host=h1-2', /tiup cluster start/, true],
     ['simulate shop --fail host=h1-2', /tiup cluster scale-in/, false],
   ] as const)

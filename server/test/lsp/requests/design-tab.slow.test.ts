@@ -50,7 +50,7 @@ describe('language server: the tab Design and Refactor', () => {
   for (const [edits, said] of [
     [[], /survives the loss of any zone, but not of two machines.*any zone with 3 replicas.*Machines 13 with 6 TiKV/],
     [['add 3 tikv'], /any zone same as today.*Machines 16 today: 13/],
-    [['layout two-cities far=z3'], /of west, but not of east.*any 2 machines today: any 1.*you need a third one\. Try three regions/],
+    [['layout two-cities far=z3'], /of region west, but not of east.*any 2 machines today: any 1.*you need a third one\. Try three regions/],
     [['set workload.zone=z1', 'layout three-regions'], /any region today: any zone.*With the leaders in z1, a write waits 31 ms\..*Propose this/],
     [['remove zone=z3'], /nothing today: any zone.*Try three zones/],
     [[1, 2, 3].map((z) => `place machine=10.0.${z}.101 zone=z${z}`), /in full Where the machines are Today/],
