@@ -26,9 +26,9 @@ const messages = {
     short: afterFailure,
   },
   // The limit of the disks is the fill that leaves room for a repair, so the part that data may fill has another name.
-  diskAllUp: tr('{scope} needs {use} of its {resource} ({limit} is available)'),
+  diskAllUp: tr('{scope} needs {use} of its {resource} (data may fill {limit})'),
   diskFailed: {
-    ...tr('If {failure} fails, {scope} needs {use} of its {resource} ({limit} is available)'),
+    ...tr('If {failure} fails, {scope} needs {use} of its {resource} (data may fill {limit})'),
     short: afterFailure,
   },
   later: tr('{sentence} in month {month}'),

@@ -29,7 +29,7 @@ import { isOutOfProportion, priceOf } from './offered-remedies';
 const messages = {
   remains: tr('Regionwise tried more nodes and larger nodes, but this problem remains: {reason}.'),
   missed: tr('The objective is missed even with the new nodes: {reason}.'),
-  instead: tr('{drawback} Instead, you could {other}.'),
+  instead: tr('{drawback} A further option is to {other}.'),
   noMemory: tr('{drawback} More memory was not found to help.'),
   noDisks: tr('{drawback} Faster disks were not found to help.'),
   openQuorum: tr('This remains open afterwards: {reason}.'),

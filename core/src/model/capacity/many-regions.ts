@@ -45,7 +45,9 @@ const thresholds: readonly {
 ];
 
 const messages = {
-  planned: tr('A store will hold up to about {count} Regions: above {above}, {effect}. {advice}'),
+  planned: tr(
+    'The fullest store is expected to have about {count} Regions. Above {above}, {effect}. {advice}',
+  ),
   fromDump: tr('{store} holds {count} Regions: above {above}, {effect}. {advice}'),
   largerOrMore: tr('Make Regions larger or add stores.'),
   unmerged: tr('PD cannot merge the small ones because of {settings}. Restore the default.'),
@@ -54,7 +56,7 @@ const messages = {
   ),
   small: tr('Most of them are small, so a larger Region size does not help.'),
   afterRepair: tr(
-    'After a loss, PD fills the nearest stores first, so one can hold about {count} Regions until you replace what was lost.',
+    'After a loss, PD fills the nearest stores first. One of them may then have about {count} Regions, until you replace what was lost.',
   ),
 };
 

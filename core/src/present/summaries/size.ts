@@ -27,7 +27,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   if (result.unread !== undefined)
     return summaryOf(withFields(result, { assumptions: [] }), options, {
       subject: [cluster],
-      statements: unreadStatements(result.unread, result.errors),
+      statements: unreadStatements(result.unread, result),
       // The only error is that value.
       isUrgent: result.errors === 1,
     });

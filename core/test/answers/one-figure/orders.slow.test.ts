@@ -131,7 +131,11 @@ describe('the loss for which size orders', () => {
     ['zone', 0.45, /^The counts allow for the loss of one zone\.$/],
     ['host', 0.7, /^The counts allow for the loss of one machine\.$/],
     [undefined, 0.45, /one machine\. The load after the loss of a zone takes no more nodes\.$/],
-    [undefined, 0.7, /one machine\. To survive the loss of a zone, you need 1 more TiDB\. /],
+    [
+      undefined,
+      0.7,
+      /one machine\. To survive the loss of a zone, you need 1 more TiDB on top of those counts\. /,
+    ],
   ] as const;
   for (const [objective, tidb, expected] of rows)
     it(`is named with the objective ${objective} and TiDB at ${tidb}`, () =>

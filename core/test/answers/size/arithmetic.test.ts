@@ -38,8 +38,8 @@ describe('the arithmetic of a count', () => {
 
   // Without `isolation-level`, PD may also use the other zones.
   for (const [isIsolated, disks] of [
-    [true, /TiKV in the same zone would need 90 %/],
-    [false, /each remaining TiKV would need an average of/],
+    [true, /would need 90 % of the space on a disk in the same zone/],
+    [false, /would need an average of .* on each remaining disk/],
   ] as const)
     it(`says which disks a repair fills ${isIsolated ? 'with' : 'without'} isolation`, () => {
       const plan = `workload: { sizeOnDisk: ${isIsolated ? 2.7 : 4.4} TB }`;

@@ -45,7 +45,7 @@ describe('the curve of the limit that decides', () => {
   });
 
   for (const [data, sentence] of [
-    ['1.3 TB', /today, .* is at 7\d(\.\d)?\s%\. After such a loss, up to/],
+    ['1.3 TB', /today, .* is at 7\d(\.\d)?\s%\safter the repair\. Data may fill/],
     ['1.6 TB', / needs 8\d(\.\d)?\s%\sfor the repair, but PD stops filling a disk at 75\s%\s\(80\s%\sless/],
     ['2 TB', / needs 1\d\d\s%\sfor the repair, but PD stops filling a disk at 75\s%\s\(80\s%\sless/],
   ] as const)

@@ -101,9 +101,16 @@ const comparisons = {
   inMonth: tr('In {when}, {clause}'),
   disks: tr('The fullest {name} would need {uses}.'),
   overfull: tr('The data does not fit on the disks with {nodes}.'),
-  repaired: tr('To repair a lost {lost}, a remaining {name} would need {uses}.'),
-  repairedWithin: tr('To repair a lost {lost}, a remaining {name} in the same {level} would need {uses}.'),
-  repairedMean: tr('To repair a lost {lost}, each remaining {name} would need an average of {uses}.'),
+  repaired: tr(
+    'With {nodes}, the repair of a lost {lost} would need {use} of the space on a remaining disk.',
+  ),
+  repairedWithin: tr(
+    'With {nodes}, the repair of a lost {lost} would need {use} of the space on a disk in the same {level}.',
+  ),
+  repairedMean: tr(
+    'With {nodes}, the repair of a lost {lost} would need an average of {use} of the space on each remaining disk.',
+  ),
+  repairFits: tr('With {nodes}, it would need {use}, which is within the {limit} that data may fill.'),
   load: tr('The busiest {name} would need {uses}.'),
   afterLoss: tr('After the loss of one {lost}, the busiest {name} would need {uses}.'),
   ofResource: tr('{use} of its {resource}'),
@@ -137,14 +144,10 @@ export function comparingSentence(
     const isOverfull = resource === 'disk-space' && !lost && before.use > 1 && total <= totalToday;
     if (isOverfull && rows.length === 1 && rows[0] === before)
       return message(comparisons.overfull, { nodes: nameOf(before) });
-    const [level, ...otherLevels] = new Set(rows.map(({ within }) => within));
-    const repaired = level && otherLevels.length === 0 ? comparisons.repairedWithin : comparisons.repaired;
     const [allUp, afterLoss] =
-      resource === 'disk-space'
-        ? [comparisons.disks, rows.some(({ isMean }) => isMean) ? comparisons.repairedMean : repaired]
-        : resource === 'regions'
-          ? [comparisons.regions, comparisons.regionsRepaired]
-          : [comparisons.load, comparisons.afterLoss];
+      resource === 'regions'
+        ? [comparisons.regions, comparisons.regionsRepaired]
+        : [resource === 'disk-space' ? comparisons.disks : comparisons.load, comparisons.afterLoss];
     const [first = '', second] = rows.map((row, index) => {
       const share = resource === 'regions' ? printRegions(row.use) : printShare(row.use, 'rough');
       // The first share says what it measures.
@@ -159,24 +162,42 @@ export function comparingSentence(
     });
     return message(lost ? afterLoss : allUp, {
       lost: lost ?? '',
-      level: level ?? '',
       name: countedName(component, 1),
       uses: second ? message(comparisons.both, { first, second }) : first,
     });
   };
+  const isRepair = ({ lost }: FleetUse) => resource === 'disk-space' && Boolean(lost);
+  const alone = (row: FleetUse) => (isRepair(row) ? repairSentence(row, nameOf(row)) : sentenceOf([row]));
+  const isPair = before.lost === after.lost;
+  const args = { limit: (resource === 'regions' ? printRegions : printShare)(limit) };
+  const isSameRepair = isPair && isRepair(after) && before.isMean === after.isMean;
   const [first = '', ...others] =
     resource === 'restore'
       ? restoreSentences([before, after], nameOf)
-      : [
-          ...(before.lost === after.lost ? [[before, after]] : [[before], [after]]).map(sentenceOf),
-          message(resource === 'disk-space' ? comparisons.mostFill : comparisons.limit, {
-            limit: (resource === 'regions' ? printRegions : printShare)(limit),
-          }),
-        ];
+      : isSameRepair && !isBeyond(after.use, limit)
+        ? [
+            alone(before),
+            message(comparisons.repairFits, {
+              ...args,
+              nodes: nameOf(after),
+              use: printShare(after.use, 'rough'),
+            }),
+          ]
+        : [
+            ...(isPair && !isRepair(after) ? [sentenceOf([before, after])] : [before, after].map(alone)),
+            message(resource === 'disk-space' ? comparisons.mostFill : comparisons.limit, args),
+          ];
   const clause = localized((language) => asClause(render(first, language)));
   const dated =
     total > totalToday && message(comparisons.inMonth, { when: peakMonth(series, month, today), clause });
   return paragraph([dated || first, ...others]);
+}
+
+/** Says how much of the remaining disks the repair of a row's loss needs. */
+function repairSentence({ lost = '', within, isMean, use }: FleetUse, nodes: Wording): Message {
+  const repaired = within ? comparisons.repairedWithin : comparisons.repaired;
+  const args = { nodes, lost, level: within ?? '', use: printShare(use, 'rough') };
+  return message(isMean ? comparisons.repairedMean : repaired, args);
 }
 
 /** Gives the times of a restore for two rows, and its goal. It is empty for another resource. */

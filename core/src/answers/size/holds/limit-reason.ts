@@ -23,6 +23,7 @@ const messages = {
   repairIn: tr(
     'If one {lost} is lost in {part}, {left} TiKV must hold the data of {count}. So the limit is {sum} = {fill}.',
   ),
+  withStores: tr('{lost} with {count} TiKV'),
   withOthers: tr('({rest} − {other} of other files) × {left}/{count} + {other}'),
   share: tr('{rest} × {left}/{count}'),
   limit: tr('So the limit is {fill}.'),
@@ -76,11 +77,11 @@ function repairSum(described: Description, limit: Room, cause: Message): Message
   if (count === left || Math.abs(((usable - other) * left) / count + other - fill) > tolerance)
     return undefined;
   const args = { rest: printShare(usable), other: printShare(other), left, count };
-  const part = repairingPart(cause);
+  const [part, lost] = [repairingPart(cause), lostLevel(described, limit)];
   return message(part === undefined ? messages.repair : messages.repairIn, {
     ...args,
     ...(part !== undefined && { part }),
-    lost: lostLevel(described, limit),
+    lost: count - left > 1 ? message(messages.withStores, { lost, count: count - left }) : lost,
     sum: message(other > tolerance ? messages.withOthers : messages.share, args),
     fill: printMostShare(fill),
   });

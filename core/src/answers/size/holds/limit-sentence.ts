@@ -17,18 +17,22 @@ import { namesOf } from './arithmetic';
 const messages = {
   resource: tr('{name}’s {resource} sets the limit, before TiKV’s disks are full.'),
   whole: tr(
-    'Each store already holds all the data, so PD has nowhere to rebuild a lost store and needs no room for that.',
+    'Each store already holds all the data, so PD has nowhere to rebuild a lost store. No room is kept for a repair.',
   ),
   even: tr('All disks fill evenly up to their limit, and no room is kept for a repair.'),
   noQuorum: tr(
     'With fewer than three replicas, PD cannot rebuild a lost store, so no room is kept for that.',
   ),
   others: tr('If one {lost} is lost, the other {count} TiKV must have room to rebuild its replicas.'),
-  own: tr('If one {lost} is lost, its replicas are rebuilt within its {level}, on {count} TiKV.'),
-  machine: tr('If one store is lost, its replicas are rebuilt on the same machine, on {count} TiKV.'),
+  own: tr(
+    'If one {lost} is lost, its replicas are rebuilt within its {level}, which then has only {count} TiKV left.',
+  ),
+  machine: tr(
+    'If one store is lost, its replicas are rebuilt on the same machine, which then has only {count} TiKV left.',
+  ),
   domains: tr('The limit is set by {names}, where each replica has the least disk space.'),
   domainsAfter: tr(
-    'The limit is set by {names}, where {count} TiKV must hold the replicas once one {lost} is lost.',
+    'The limit is set by {names}, where the loss of one {lost} leaves only {count} TiKV to hold the replicas.',
   ),
   unused: tr(
     'If one {lost} is lost, the small disks fill first, and a large disk cannot take a second replica of a Region.',

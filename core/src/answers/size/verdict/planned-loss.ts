@@ -21,7 +21,7 @@ const messages = {
   loss: tr('The counts allow for the loss of one {lost}.'),
   none: tr('The counts allow for no failure.'),
   zone: tr(
-    'To survive the loss of a zone, you need {nodes}. To plan for it, set objectives.survive to {level}.',
+    'To survive the loss of a zone, you need {nodes} on top of those counts. To plan for it, set objectives.survive to {level}.',
   ),
   more: tr('{more} more {name}'),
   noMore: tr('The load after the loss of a zone takes no more nodes.'),

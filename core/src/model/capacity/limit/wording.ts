@@ -25,7 +25,7 @@ const titles = {
 const subjects = {
   disk: tr('The fullest {name} disk'),
   other: tr('The {resource} use of the busiest {name}'),
-  regions: tr('The use of a {name} store’s capacity for Regions'),
+  regions: tr('A {name} store'),
   afterLoss: tr('If one {level} is lost today, {subject}'),
   afterMachine: tr('If one machine is lost today, {subject}'),
   afterFailure: tr('After a failure today, {subject}'),
@@ -43,15 +43,23 @@ const sentences = {
 const diskSentences = {
   now: tr('{subject} is at {use}, but only {limit} is available for data.'),
   later: tr(
-    '{subject} is at {use}. After such a loss, up to {limit} is acceptable, and the disk would be above that from {month}.',
+    '{subject} is at {use} after the repair. Data may fill {limit} of a disk, and the repair would need more than that from {month}.',
   ),
   filled: tr(
-    '{subject} fills to {limit}. PD then puts further replicas on other disks, which have room for them.',
+    '{subject} fills to {limit} during the repair, which is all that data may fill. The other disks have room for the remaining replicas.',
   ),
   filledUntil: tr(
-    '{subject} fills to {limit}. PD then puts further replicas on other disks, which have room for them until {month}.',
+    '{subject} fills to {limit} during the repair, which is all that data may fill. The other disks have room for the remaining replicas until {month}.',
   ),
-  never: tr('{subject} is at {use}. After such a loss, up to {limit} is acceptable.'),
+  never: tr('{subject} is at {use} after the repair. Data may fill {limit} of a disk.'),
+};
+
+const regionsToday = tr('{subject} has {use} of the Regions that it can manage.');
+
+const regionSentences = {
+  now: regionsToday,
+  later: tr('{subject} has {use} of the Regions that it can manage. It will have too many from {month}.'),
+  never: regionsToday,
 };
 
 /**
@@ -79,9 +87,9 @@ export function toDecidingLimit(
   // therefore says that the repair "needs" the higher figure.
   const limits = diskLimitsOf(subject, 0, component);
   const isRepairStopped = resource === 'disk-space' && failure !== undefined && use > limits.lowSpace;
-  const own = kind === 'disk' && failure !== undefined ? diskSentences : sentences;
-  const { now } = kind === 'disk' ? diskSentences : sentences;
-  const todayTemplate = isRepairStopped ? sentences.stopped : now;
+  const ofKind = { disk: diskSentences, regions: regionSentences, other: sentences }[kind];
+  const own = kind === 'disk' && failure === undefined ? sentences : ofKind;
+  const todayTemplate = isRepairStopped ? sentences.stopped : ofKind.now;
   const isFilled =
     resource === 'disk-space' &&
     failure !== undefined &&

@@ -37,7 +37,7 @@ const messages = {
   listServers: tr(
     'Import the output of `SELECT * FROM information_schema.cluster_info` too, or add the TiDB servers to the topology.',
   ),
-  seeFailures: tr('See which failures do that, and what prevents it:'),
+  seeFailures: tr('See which losses the cluster does not withstand, and how to fix that:'),
   stateWorkload: tr('Give your workload, to see how many nodes it needs:'),
   stateQps: tr(
     'To check the CPU,<cli> give the peak QPS with --qps, or</cli> set workload.qps in the plan file.',

@@ -141,11 +141,9 @@ function figureStatements(result: SizeResult, language: Language): Statement[] {
   const grows =
     result.forecast.length > 0 && result.bill.some(({ costPerMonth: { low, high } }) => low < high);
   const hasBucket = result.budgetsToday.some((one) => one.resource === 's3' && isMainPartKnown(one));
-  // The caches matter for the answer if the disks cannot read what they miss.
-  const lacksReads = Boolean(result.memoryBasis?.readsSetLimit);
   return [
     ...figure('s3', 'S3', true, hasBucket && line('s3')),
-    ...figure('hot-data', message(labels.hot), lacksReads, line('hot')),
+    ...figure('hot-data', message(labels.hot), false, line('hot')),
     ...figure('memory-parts', message(labels.memory), false, line('memory')),
     ...figure('waits', message(labels.waits), true, waits?.sentence),
     ...(isRestoreTimeHeadline(result)

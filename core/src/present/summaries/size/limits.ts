@@ -1,9 +1,14 @@
 /** Lists the statements of `size` on the limits that the nodes reach first. */
 
+import { message, tr } from '../../../base/messages/message';
+import { paragraph } from '../../../base/messages/punctuation';
+import { printMostShare } from '../../../base/units/print';
 import type { ConditionName } from '../../../model/results/outcome';
 import type { Bottleneck, SizeResult } from '../../../model/results/size-result';
 import type { Statement } from '../../summary';
 import { horizonMonthsOf } from './lines';
+
+const repairLimit = tr('To leave room for such a repair, the limit with all nodes up is {fill}.');
 
 /** A use above this fraction of its limit is news, even if it does not grow. */
 export const nearShare = 0.8;
@@ -27,15 +32,30 @@ export function limitStatements(result: SizeResult): Statement[] {
     // Under another mark, a limit beyond the horizon explains nothing.
     const isDue = month !== null && (status === 'ok' || month <= horizonMonthsOf(result));
     const isNews = isDue || (saving ? share >= nearShare : status === 'ok' && index === 0);
+    // The table has the limit with all nodes up. If the disks decide the mark, another statement derives it.
+    const isOfRepair =
+      component === 'tikv' && resource === 'disk-space' && !isOrdered && decidedBy !== 'disks';
+    const fill = isOfRepair ? limitBeforeRepair(result, sentence) : undefined;
     return {
       id: 'limit',
       topic: `limits:${component}-${resource}`,
       part: isOfLoad && month !== null && index === 0 && !isOrdered ? 'reason' : 'why',
       // A limit of another year explains no shortage of today.
       rank: isNews && !isOrdered && (status !== 'failed' || month === 0) ? 'main' : 'detail',
-      text: sentence,
+      text:
+        fill === undefined
+          ? sentence
+          : paragraph([sentence, message(repairLimit, { fill: printMostShare(fill) })]),
     };
   });
+}
+
+/** Returns the limit of TiKV's disks, if the sentence gives their fill after a repair that still fits. */
+function limitBeforeRepair(result: SizeResult, sentence: Bottleneck['sentence']): number | undefined {
+  const { curve } = result;
+  if (curve?.sentence !== sentence || curve.failure === null || curve.month === 0) return undefined;
+  const fill = result.diskLimit?.fill;
+  return fill !== undefined && fill < curve.limit - 0.01 ? fill : undefined;
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Lists the statements of `size` on memory that is short, or that was measured. */
 
-import { formatIn, type Language, localized, message, tr } from '../../../base/messages/message';
+import { formatIn, type Language, localized, message, render, tr } from '../../../base/messages/message';
 import { joinList, paragraph } from '../../../base/messages/punctuation';
 import { printHardwareBytes } from '../../../base/units/print';
 import { markOf } from '../../../model/results/outcome';
@@ -18,10 +18,11 @@ const messages = {
   atPeak: tr('Today’s load needs less, but a peak can make the kernel kill a process.'),
   measured: tr('TiDB uses {used}, and its limit is {limit}, so the kernel may kill the server.'),
   parts: tr('The largest parts of the needed memory are {parts}.'),
+  raft: tr('Raft’s part grows with the number of Regions on the store.'),
   part: tr('{part} ({bytes})'),
   limits: tr('The limits of the processes add up like this:'),
   moreMemory: tr(
-    'The disks must read what the block cache misses. The number of reads depends on TiKV’s memory:',
+    'The disks must read what the block cache misses, so more memory means fewer reads. With the sizes marked ✓, today’s disks stay within their limit:',
   ),
 };
 
@@ -107,11 +108,15 @@ function largestParts({ budgetsToday }: SizeResult, language: Language) {
   return (
     budget &&
     localized(() => {
-      const parts = namedParts(budget, language)
+      const largest = namedParts(budget, language)
         .sort((a, b) => b.bytes - a.bytes)
-        .slice(0, maxParts)
-        .map(({ label, text }) => format(messages.part, { part: label, bytes: text }));
-      return format(messages.parts, { parts: joinList(parts, language) });
+        .slice(0, maxParts);
+      const parts = largest.map(({ label, text }) => format(messages.part, { part: label, bytes: text }));
+      const sentence = format(messages.parts, { parts: joinList(parts, language) });
+      return render(
+        paragraph([sentence, largest[0]?.name === 'raft' ? message(messages.raft) : '']),
+        language,
+      );
     })
   );
 }

@@ -59,6 +59,7 @@ const several = {
 const messages = {
   room: tr('The disks have room for a total of {most}'),
   dataLimit: tr('{name}’s {resource} allows a total of {most}'),
+  regionLimit: tr('The number of Regions that {name} can manage allows a total of {most}'),
   qpsLimit: tr('{name}’s {resource} allows about {most} QPS'),
   about: tr('about {value}'),
   both: tr('{first}, and {second}'),
@@ -71,7 +72,12 @@ const messages = {
     'The Compute Nodes were not sized, because the files do not describe the analytic queries. No other role was found to need more nodes.',
   ),
   noWorkload: tr('The files give no workload, so it is unknown whether that is enough.'),
-  layout: tr('The cause is the number or the placement of the nodes and replicas, not the load.'),
+  layout: tr(
+    'There are too few nodes or replicas, or too many of them are in one place. The load is not the cause.',
+  ),
+  noTiflash: tr(
+    'Such a loss leaves some data without a TiFlash replica, or no TiFlash node to run the queries.',
+  ),
   noServers: tr(
     'The imported output does not show how many TiDB servers run, so their load was not checked.',
   ),
@@ -174,6 +180,7 @@ export function reasonStatements(result: SizeResult): Statement[] {
         ? messages.unsizedCompute
         : unknowns[decidedBy]);
   const isOfLayout = isFailureHeadline(result) && !lacksCapacity(outcome);
+  const layout = decidedBy === 'tiflash' ? messages.noTiflash : messages.layout;
   const lacksRestoreRoom = isRestoreHeadline(result) && !isRestoreTimeHeadline(result);
   // The advice to split the cluster is the only thing to do.
   const lacksTimestamps = result.uses.some(
@@ -188,7 +195,7 @@ export function reasonStatements(result: SizeResult): Statement[] {
     ...reason('no-workload', 'workload', true, isHolding && message(messages.noWorkload)),
     ...reason('assumed-hardware', 'hardware', true, isHolding && assumedHardwareText(result)),
     ...reason('unknown', decidedBy ?? 'cause', true, unknown && message(unknown)),
-    ...reason('layout', 'cause', true, isOfLayout && message(messages.layout)),
+    ...reason('layout', 'cause', true, isOfLayout && message(layout)),
     ...reason('no-servers', 'cause', true, lacksServers(result) && message(messages.noServers)),
     ...reason('restore-space', 'cause', true, lacksRestoreRoom && message(messages.restoreSpace)),
     ...headroomStatements(result),
@@ -293,7 +300,8 @@ function headroomText({ headroom: { data, qps }, dataUnit }: SizeResult, knowsLo
     const most = isRough(data.most)
       ? message(messages.about, { value: dataAmount(data.most.mid, dataUnit, 2) })
       : dataRange(data.most, dataUnit);
-    clauses.push(message(isOfDisks ? messages.room : messages.dataLimit, { most, ...namesOf(data) }));
+    const other = data.resource === 'regions' ? messages.regionLimit : messages.dataLimit;
+    clauses.push(message(isOfDisks ? messages.room : other, { most, ...namesOf(data) }));
   }
   if (knowsLoad && qps !== null && qps.most.mid > 0)
     clauses.push(message(messages.qpsLimit, { most: printWholeQps(qps.most.mid), ...namesOf(qps) }));

@@ -1,5 +1,6 @@
 /** Lists everything that `size` says in words. Each part of the list has a file of its own beside this one. */
 
+import { ignoredId } from '../../../answers/conditions/ignored';
 import { message, tr } from '../../../base/messages/message';
 import type { SizeResult } from '../../../model/results/size-result';
 import { remarksOf, type Topic } from '../../../model/results/statements/remark';
@@ -22,9 +23,17 @@ const messages = {
 /** Returns the statements of an answer that lacks a value of the plan file. */
 export function unreadStatements(
   { key, line }: NonNullable<SizeResult['unread']>,
-  errors: number | undefined,
+  { errors, outcome }: SizeResult,
 ): Statement[] {
   return [
+    // What is wrong with the value comes first.
+    ...remarksOf(outcome)
+      .filter(({ id }) => id === ignoredId)
+      .map((one) =>
+        one.topic === `files:plan-${line}-${key}`
+          ? { ...one, part: 'reason' as const, status: undefined }
+          : one,
+      ),
     // With the id `errors`, this replaces the note on a single error, which would be about the same value.
     ...reason(errors === 1 ? 'errors' : 'unread-value', 'cause', true, message(messages.depends, { key })),
     ...action('correct-value', 'workload', message(messages.correct, { key, line })),

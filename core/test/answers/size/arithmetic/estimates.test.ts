@@ -47,7 +47,7 @@ describe('what size says beside its verdict', () => {
       const answer = size(filesOf({ tikv: [3, 3, 3], racks, isIsolated: true }, plan));
       assert.ok(answer.ok);
       const reasons = JSON.stringify(answer.result.remedies.map((remedy) => remedy.reasons));
-      assert.match(reasons, /To repair a lost store/);
+      assert.match(reasons, /the repair of a lost store/);
       assert.doesNotMatch(reasons, /lost zone/);
     });
 

@@ -62,9 +62,16 @@ describe('the room on TiKV’s disks', () => {
   // A disk may be filled to 74 %. The figures are the TB of disk that can be used, with and without room for a repair.
   for (const [zones, variant, usable, withoutRepair, fullest, limit] of [
     [[[2], [2], [2]], {}, 6, 6, 1, /^Each store already holds all the data/],
-    [[same(3), same(3), same(3)], {}, 12, 18, 2 / 3, /rebuilt within its zone, on 2 TiKV/],
-    [[same(4), same(4), same(2)], {}, 6, 12, 1 / 2, /set by zone z3, where 1 TiKV/],
-    [[same(4), same(3), same(3)], {}, 12, 18, 2 / 3, /set by zone z2 and zone z3, where 2 TiKV/],
+    [
+      [same(3), same(3), same(3)],
+      {},
+      12,
+      18,
+      2 / 3,
+      /rebuilt within its zone, which then has only 2 TiKV left/,
+    ],
+    [[same(4), same(4), same(2)], {}, 6, 12, 1 / 2, /set by zone z3, where .* only 1 TiKV/],
+    [[same(4), same(3), same(3)], {}, 12, 18, 2 / 3, /set by zone z2 and zone z3, where .* only 2 TiKV/],
     [[same(4)], { labels: '[host]' }, 6, 8, 3 / 4, /the other 3 TiKV must have room/],
     [[[2], [2]], {}, 4, 4, 1, /^Each store already holds all the data/],
     [[[2], [2], [1]], {}, 3, 3, 1, /set by zone z3/],

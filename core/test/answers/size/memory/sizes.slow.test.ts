@@ -107,7 +107,7 @@ describe('the remedy for slow disks', () => {
   it('offers the slowest disk that is enough, and names memory as the other way', () => {
     const remedy = sized(`${workload}\n${hardware(8000)}`).remedies.find(({ kind }) => kind === 'machines');
     assert.deepEqual(remedy?.changes, [{ key: 'hardware.tikv.disks.iops', value: 16_000 }]);
-    assert.match(remedy?.drawback ?? '', /Instead, you could give each TiKV 256 GiB of memory/);
+    assert.match(remedy?.drawback ?? '', /A further option is to give each TiKV 256 GiB of memory/);
   });
 });
 
