@@ -1,6 +1,7 @@
 /** Finds the settings, rules and stores that obstruct PD, whether or not a Region is affected yet. */
 
 import { type Message, type MessageArguments, message, type Template, tr } from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
 import { joined } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printBytes, printShare } from '../../base/units/print';
@@ -14,7 +15,7 @@ import type { ClusterView } from '../../engines/placement/model/cluster-view';
 import type { ScheduleConfig } from '../../engines/placement/model/config';
 import type { PdRule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
-import { isSlow } from '../../engines/placement/store/state';
+import { isSlow, isUp } from '../../engines/placement/store/state';
 import { diskLimitsOf } from '../../model/disks/account/limits';
 import { refusingStores, tooFullDisk } from '../../model/disks/fills';
 import type { Obstacle } from '../../model/results/why-result';
@@ -54,7 +55,7 @@ const messages = {
   ),
   slow: tr('Store {store} is slow (score {score}), so its leaders may be taken away.'),
   slowWithOthers: tr(
-    'Store {store} is slow (score {score}), and so is another store. PD evicts leaders only if a single store is slow, so the slow stores keep their leaders.',
+    'Store {store} is slow (score {score}), and PD also counts {others} as slow. PD evicts leaders only if a single store is slow, so the slow stores keep their leaders.',
   ),
   slowEvicted: tr('Store {store} is slow (score {score}), so evict-slow-store takes its leaders away.'),
   wasSlow: tr(
@@ -215,9 +216,18 @@ function storeObstacles(
         : isSlowWithOthers(view, store)
           ? messages.slowWithOthers
           : messages.slow;
+      const otherSlowStores = () =>
+        view.stores.flatMap((one) =>
+          one.id !== store.id && isUp(one) && isSlow(one) ? explainer.store(one.id).address : [],
+        );
       const slowObstacles =
         isEvicted || isSlow(store)
-          ? [storeObstacle('store-slow', slowTemplate, { score: store.slowScore })]
+          ? [
+              storeObstacle('store-slow', slowTemplate, {
+                score: store.slowScore,
+                others: abbreviatedList(otherSlowStores(), 3),
+              }),
+            ]
           : [];
       if (lowSpaceRefusal === undefined) return [...weightAndDiskObstacles, ...slowObstacles];
       return [

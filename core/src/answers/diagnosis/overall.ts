@@ -32,7 +32,9 @@ const messages = {
   helped: tr('PD makes operators for {helped} of {count} Regions. None is stuck.'),
   helpedMade: tr('PD makes operators for {share} of the Regions. None is stuck.'),
   stuck: tr('{stuck} of {count} Regions are stuck.'),
-  stuckListed: tr('{stuck} of the {count} Regions in the pd-ctl output are stuck.'),
+  stuckListed: tr(
+    '{stuck} of the {count} Regions in the pd-ctl output are stuck. That output lists only some of the cluster’s Regions.',
+  ),
   stuckMade: tr('{share} of the Regions are stuck.'),
   leftAlone: tr('While they are stuck, balance-region moves none of them.'),
 };

@@ -52,7 +52,10 @@ const messages = {
     'No file shows on which Nodes the Pods run. So this answer covers only restarts of Pods, and does not tell whether you can drain a Node.',
   ),
   guessedPods: tr('The Pods in these waves are only assumed to run there.'),
-  placeholders: tr('TiDB Operator 2 generates the names of Pods, so the names here are placeholders.'),
+  placeholders: tr(
+    'TiDB Operator 2 generates the names of Pods, so any Pod name in this answer is a placeholder.',
+  ),
+  alsoTogether: tr('There is another reason not to stop them together.'),
   unlocated: tr('The waves leave out {names}, because no file gives their location.'),
 };
 
@@ -298,6 +301,8 @@ function problemRemarks(findings: MaintenanceFacts, worst: StopTrouble | undefin
               one.breach,
               status !== 'failed' && together && waves.length > 1 ? 'waves' : 'stop',
             );
+      // Below the waves, the harm of stopping all at once would read as a harm of the waves.
+      const isOfAll = failures.includes(one) && waves.length > 1;
       return rows(
         {
           id: 'harm',
@@ -306,7 +311,7 @@ function problemRemarks(findings: MaintenanceFacts, worst: StopTrouble | undefin
           rank: status === 'failed' ? 'main' : 'vital',
           status,
         },
-        text,
+        isOfAll ? paragraph([message(messages.alsoTogether), text]) : text,
       );
     }),
     ...rows(

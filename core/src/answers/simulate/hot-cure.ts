@@ -15,7 +15,7 @@ import type { Ending } from './ending';
 const messages = {
   autoRandom: tr('Change the key of table {table} to AUTO_RANDOM.'),
   autoRandomUnless: tr(
-    'The ids then no longer rise, and this cannot be undone. Pause the inserts until the command has set AUTO_RANDOM_BASE, or new ids can repeat old ones. The command needs a key of one column whose values TiDB generates. If your key is different, set the table’s keyType in the plan file to get other advice.',
+    'The command works only for a key of one column whose values TiDB generates. For another key, set the table’s keyType in the plan file to get other advice. After the change, the ids no longer rise, and this cannot be undone. Pause the inserts until the command has set AUTO_RANDOM_BASE, or new ids can repeat old ones.',
   ),
   shard: tr('Shard the row IDs of table {table}.'),
   shardUnless: tr('An index on a rising column stays hot.'),

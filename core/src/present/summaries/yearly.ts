@@ -9,7 +9,7 @@ import { leftColumn, rightColumn, statementsOf } from './parts';
 
 const messages = {
   outage: tr('Outage in an average year'),
-  failover: tr('Failovers in an average year'),
+  failover: tr('Failover time in an average year'),
   only: tr('The yearly figures count only independent hardware failures.'),
   mainCause: tr('The main cause of outage is {what}. It accounts for {share} of the outage time.'),
   label: tr('Outage a year'),

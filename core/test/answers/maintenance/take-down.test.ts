@@ -129,7 +129,7 @@ describe('a failure', () => {
     [
       'host=c2',
       [],
-      'Bring back store c2:20160. If that takes long, PD rebuilds the replicas on the other stores, which then need room for more data.',
+      'Bring back store c2:20160. If that takes long, check that the other stores have room for the replicas that PD rebuilds.',
     ],
     ['host=a1,host=c1', [], 'Bring back PD on a1:2379 and c1:2379 to restore its majority.'],
     ['zone=a', ['The changefeeds move to b2.'], 'Bring back zone a.'],

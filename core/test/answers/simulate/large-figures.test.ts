@@ -71,6 +71,6 @@ describe('a lost TiFlash node', () => {
   it('leaves no other store to take its data, if it is the only one', () =>
     assert.doesNotMatch(
       JSON.stringify(simulated([withTiflash(1)], 'machine=10.0.1.7').result.verdict.next),
-      /other stores, which then need room/,
+      /other stores have room/,
     ));
 });

@@ -22,7 +22,7 @@ import { screen as terminal, wrapParagraph } from '../text/screen';
 import { fittedTable, fullTable } from '../text/summary-table';
 import type { PrintOptions } from './check-text';
 
-const aboutFile = tr('This answer is about {path}.');
+const aboutFile = tr('This answer is about the cluster in {path}.');
 const aboutOverlay = tr('This answer is about what {path} renders.');
 
 /** Lines that belong together. A blank line separates two blocks. */

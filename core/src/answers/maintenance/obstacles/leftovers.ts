@@ -17,8 +17,8 @@ import { writtenDownTimeMs } from '../work';
 import type { SideStep, StopObstacle } from './obstacle';
 
 const messages = {
-  evicted: tr('the leaders of {names} are evicted'),
-  severalEvicted: tr('the leaders of {count} stores are evicted'),
+  evicted: tr('the leaders of {names} are already evicted'),
+  severalEvicted: tr('the leaders of {count} stores are already evicted'),
   suspect: tr(
     'Somebody has evicted the leaders of {names}. That may be left over from unfinished maintenance, or may point to a failing disk.',
   ),

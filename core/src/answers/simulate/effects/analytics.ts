@@ -15,7 +15,7 @@ const messages = {
   noWrite: tr('Analytical queries need a Write Node for each Region, even though S3 has the files.'),
   noReplica: tr('Some data of TiFlash is out of reach.'),
   behindCut: tr(
-    'A TiFlash must reach both the TiDB and the Regions’ leaders, and nothing is forwarded for it.',
+    'A TiFlash must reach both TiDB and the Regions’ leaders directly, because its requests cannot be forwarded through another node.',
   ),
   otherNode: tr('Analytical queries go on, because another TiFlash has a replica of the same data.'),
   // A user of v7.5.0 saw them fail all the same. Source: pingcap/tiflash#8774.

@@ -19,7 +19,9 @@ const messages = {
   starts: tr(
     'After {time}, PD marks the stores beyond the cut as Down, and starts to rebuild their replicas where the rules allow.',
   ),
-  prevent: tr('To prevent this rebuild, turn on pd.enable-forwarding in TiKV’s configuration.'),
+  prevent: tr(
+    'To prevent this rebuild, turn on pd.enable-forwarding in TiKV’s configuration, which is separate from TiDB’s setting.',
+  ),
   noTarget: tr(
     'After {time}, PD marks the stores beyond the cut as Down, but finds no other store for their replicas. Those catch up when the link is back.',
   ),

@@ -38,7 +38,7 @@ export const manySmallRegions = symptomOf({
   causes: [
     causeOf({
       id: 'merge-off',
-      name: tr('merging that is switched off'),
+      name: tr('disabled Region merging'),
       needs: ['config'],
       fields: [],
       prove: byObstacle(({ code }) =>

@@ -31,7 +31,7 @@ const messages = {
   orLater: tr('{when} or later'),
   yearOrLater: tr('{year} or later'),
   enough: tr('no end in sight'),
-  fewNow: tr('too few {names} now'),
+  fewNow: tr('now (too few {names})'),
   limit: tr('limit {share}'),
   short: tr('may run short'),
   unknown: tr('unknown'),

@@ -17,6 +17,10 @@ const noMatch: Reason = {
 const noPd: Reason = { block: 'impossible', why: tr('PD can repair nothing until it has a majority again.') };
 const noQuorum: Reason = { block: 'impossible', why: tr('PD cannot repair a Region without a quorum.') };
 const unknownReason: Reason = { block: 'waits', why: tr('PD finds no store for the missing replicas.') };
+const noTiflash: Reason = {
+  block: 'waits',
+  why: tr('PD cannot rebuild the missing TiFlash replicas, because no other TiFlash can take them.'),
+};
 
 /** The reasons, by the code with which the simulation reports them. */
 const reasonsByCode: Readonly<Record<string, Reason>> = {
@@ -62,10 +66,8 @@ export function repairBlock(result: SimulateResult): (Reason & { isOfTiflash?: b
   if (repair === null) return healsMs === undefined ? noPd : undefined;
   if (shareWithoutQuorumAtEnd(result) > 0) return noQuorum;
   const [firstObstacle] = repair.blockedBy;
-  return (
-    firstObstacle && {
-      ...(reasonsByCode[firstObstacle.reason] ?? unknownReason),
-      isOfTiflash: firstObstacle.tiflash === true,
-    }
-  );
+  if (firstObstacle === undefined) return undefined;
+  const { reason, tiflash: isOfTiflash = false } = firstObstacle;
+  const known = isOfTiflash && reason === 'too-few-stores' ? noTiflash : reasonsByCode[reason];
+  return { ...(known ?? unknownReason), isOfTiflash };
 }

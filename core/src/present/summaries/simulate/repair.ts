@@ -1,6 +1,7 @@
 /** Says how the repair and the operations of a simulation go: their figures, and how those come about. */
 
 import { message, type Template, tr, type Wording } from '../../../base/messages/message';
+import { paragraph } from '../../../base/messages/punctuation';
 import { printBytes, printDuration, printShare } from '../../../base/units/print';
 import { partLevel, partName } from '../../../model/results/names';
 import { markOf } from '../../../model/results/outcome';
@@ -29,6 +30,8 @@ const messages = {
   waitsFor: tr('waits until {part} is back or replaced'),
   tiflash: tr('TiFlash {repair}'),
   rebuilds: tr('After {time}, PD starts to rebuild the missing replicas on other stores, and moves {bytes}.'),
+  movesSome: tr('PD moves {bytes} to the remaining stores, but some replicas stay missing.'),
+  endsEarly: tr('No repair is needed, because the failure ends before PD starts to replace any replica.'),
   staysShort: tr('The lost replicas stay missing, which makes the next failure more dangerous.'),
   together: tr('After the repair, {share} of the Regions have two replicas on one machine.'),
   operations: tr('Operations'),
@@ -224,6 +227,20 @@ export function operationsFigure(result: SimulateResult): SimulationFigure | und
   });
 }
 
+/** Returns true if failed stores come back, and no repair was needed meanwhile. */
+function endsBeforeRepair(result: SimulateResult): boolean {
+  const { healsMs, failed, stores, repair, outage, writes } = result;
+  return (
+    healsMs !== undefined &&
+    !outage &&
+    !writes &&
+    repair?.startsMs === null &&
+    stores.some(({ address }) => failed.includes(address)) &&
+    markOf(result, 'repair') === undefined &&
+    repairFigure(result) === undefined
+  );
+}
+
 /** Says why the repair and the operations take as long as they do, or why they do not end. */
 export function repairCauses(result: SimulateResult): Statement[] {
   const { repair, operations, failure } = result;
@@ -232,7 +249,12 @@ export function repairCauses(result: SimulateResult): Statement[] {
   const course =
     repair && repair.startsMs !== null && repair.bytes > 0
       ? message(messages.rebuilds, { time: printDuration(repair.startsMs), bytes: printBytes(repair.bytes) })
-      : undefined;
+      : endsBeforeRepair(result) && message(messages.endsEarly);
+  // Without this, fuller disks would seem to contradict a repair that waits.
+  const partial =
+    blockage?.block === 'waits' && repair?.bytes
+      ? [message(messages.movesSome, { bytes: printBytes(repair.bytes) })]
+      : [];
   const [largest] = operations.toSorted((a, b) => b.bytes - a.bytes);
   // The headline names the setting, so the reason says what follows from it.
   const isHeadline = blockage?.block === 'repair-off' && result.outcome.decidedBy === 'repair';
@@ -245,7 +267,7 @@ export function repairCauses(result: SimulateResult): Statement[] {
     ),
     ...statementsOf(
       { id: 'repair', topic: 'repair', ...why, rank: isHeadline || isImpossible ? 'detail' : 'main' },
-      blockage ? message(blockage.why) : course,
+      blockage ? paragraph([...partial, message(blockage.why)]) : course,
     ),
     ...statementsOf(
       {

@@ -21,7 +21,7 @@ const messages = {
   lookAtPeers: tr('Check which peers of the Regions without a quorum are down. All stores are up.'),
   copiesMissing: tr('Bring back {stores}.'),
   copiesRebuilt: tr(
-    'Bring back {stores}. If that takes long, PD rebuilds the replicas on the other stores, which then need room for more data.',
+    'Bring back {stores}. If that takes long, check that the other stores have room for the replicas that PD rebuilds.',
   ),
   otherStores: tr('Do not stop or remove another store before that.'),
   others: tr('Start the other nodes that are down: {servers}.'),

@@ -15,7 +15,9 @@ const messages = {
     'Do not stop the leaving store or scale it in with --force, because its replicas are still needed.',
   ),
   forceInVain: tr('Do not scale in the leaving store with --force, because PD would still wait for it.'),
-  cancel: tr('You can instead cancel the removal of {stores}, so that its replicas need not move.'),
+  cancel: tr(
+    'You can instead cancel the removal of {stores}, which began earlier, so that its replicas need not move.',
+  ),
   tooLate: tr('This does not work once the store is Tombstone.'),
 };
 

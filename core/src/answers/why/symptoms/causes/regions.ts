@@ -117,7 +117,7 @@ export const missingLabel = causeOf({
       level !== undefined && {
         text: message(
           tr(
-            'The store has no {level} label. PD counts it as being in the same {level} as every other store, and so prefers the stores that have the label.',
+            'The store has no {level} label, so PD assumes that it is in the same {level} as a Region’s other replicas. To keep the replicas apart, PD prefers the stores that have the label.',
           ),
           { level },
         ),
