@@ -40,7 +40,7 @@ const messages = {
   but: tr('But it {difference}.'),
   also: tr('It also {difference}.'),
   inVain: tr('The comparison shows no advantage over today’s cluster.'),
-  inReturn: tr('In return, it {difference}.'),
+  inReturn: tr('In return, {name} {difference}.'),
   waitAndPrice: tr('It {gain}, but also {difference}.'),
   shared: tr('With or without {option}, {verdict}.'),
   doubt: tr('One question stays open: {verdict}.'),
@@ -193,10 +193,14 @@ function reasonsOf(
     const trade = remark('gain', tradeSentence(last, gain, untold));
     return [remark('majority', uneven.cause), trade, mark].flat().map(asReason);
   }
+  // The cause of a new failure follows the headline at once. The gain then names the option again.
+  const leadsWithMark =
+    lead.isDrawback && last.outcome.status === 'failed' && mark.length > 0 && !hasTroubleToday(today, last);
+  const [, subject] = leadsWithMark ? nameOf(last) : names.it;
   const gains = remark(
     'gain',
     gain && gain !== lead
-      ? message(messages.inReturn, { difference: gain.text })
+      ? message(messages.inReturn, { name: message(subject, { name: last.name }), difference: gain.text })
       : bonus && message(messages.also, { difference: bonus.text }),
   );
   const how = remark('means', cause ?? (means && message(messages.it, { difference: means })));
@@ -210,7 +214,7 @@ function reasonsOf(
   const isBare = isPlain && [drawbacks, mark, gains, how].flat().length === 0;
   const own = remark('mark', isBare && (isOk ? unchangedSentence(today, last) : verdictWith(last)));
   const chosen = [drawbacks, mark, gains, ended, how, own].flat().slice(0, 2);
-  return [how, drawbacks, gains, ended, mark, own]
+  return [how, drawbacks, ...(leadsWithMark ? [mark, gains] : [gains, ended, mark]), own]
     .flat()
     .flatMap((one) => (chosen.includes(one) ? asReason(one) : []));
 }
@@ -261,7 +265,11 @@ function markSentence(today: ComparedOption, last: ComparedOption, lead: NewsPhr
   if (last.outcome.status === 'unknown' && !last.shortage) {
     const isGuess = troubleKindOf(last) === 'survival' && last.losses.some(({ likely }) => likely === 'ok');
     if (isGuess && lead.isNovel && !isShared) return message(messages.guessed);
-    return message(isShared ? messages.sharedDoubt : messages.doubt, { verdict });
+    // A question about a region is new to a cluster that has only one today.
+    const open =
+      troubleKindOf(last) === 'survival' && last.survives.find(({ status }) => status === 'unknown');
+    const isNewLevel = open && today.survives.every(({ level }) => level !== open.level);
+    return message(isShared && !isNewLevel ? messages.sharedDoubt : messages.doubt, { verdict });
   }
   if (!isShared) return verdictWith(last);
   return message(hasEqualTrouble(today, last) ? messages.shared : messages.like, {

@@ -6,7 +6,12 @@ import { levelWord } from '../../model/results/names';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import { addedCost } from '../../model/results/proposal/added-cost';
 import type { ComparedOption, OptionDifference } from '../../model/results/proposal/compare-result';
-import { hasLikeTrouble, hasTroubleToday, troubleKindOf } from '../../model/results/proposal/option-trouble';
+import {
+  hasLikeTrouble,
+  hasTroubleToday,
+  movesLeaders,
+  troubleKindOf,
+} from '../../model/results/proposal/option-trouble';
 import { unsizedRatio } from '../../model/results/proposal/space-ratio';
 import { printFactor } from '../../model/results/size/space-settings';
 import { componentNames } from '../../model/sizing/components';
@@ -212,14 +217,12 @@ function riskOf(
  * so is the room for a repair if today's cluster is short.
  */
 function purposeOf(today: ComparedOption, { gains, edits }: ComparedOption): OptionDifference | undefined {
-  const wait = edits?.some(asksForShorterWait) && gains.find(({ what }) => what === 'latency');
+  const wait = edits?.some(movesLeaders) && gains.find(({ what }) => what === 'latency');
   if (wait) return wait;
   const harm = gains[0]?.loss?.harm;
   const isSideEffect = harm === 'repairs-itself' || (harm === 'no-repair' && today.untilMonth === 0);
   return (isSideEffect && gains.find(({ what }) => what === 'capacity' || what === 'component')) || gains[0];
 }
-
-const asksForShorterWait = (edit: string) => /^\s*leaders\b/i.test(edit);
 
 /** Words the difference of the bills. If it changes with the load, it is that of the last planned month. */
 function costPhrase(today: ComparedOption, last: ComparedOption): NewsPhrase | undefined {

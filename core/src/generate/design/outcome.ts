@@ -154,9 +154,13 @@ export function designOutcome(
       : undefined;
   const likelihood = likelihoodOf(wish, described);
   const nodes = nodesOf(design, 'count');
+  // `nodes` leaves out the companions, so it would blame the others for a shortage of TiCDC.
+  const [shortage] = likelihood < recommendedShare ? shortagesOf(described, horizon, wish.costs) : [];
   const unlikelyHeadlines = (
     changesOverTime(described.demand.forecast) ? messages.unlikelyToLast : messages.unlikelyToCarry
-  ).map((template) => message(template, { nodes, share: printLikelihood(likelihood), horizon }));
+  )
+    .slice(shortage && isCompanion(shortage.component) ? 1 : 0)
+    .map((template) => message(template, { nodes, share: printLikelihood(likelihood), horizon }));
   // The headlines for machines that are not fit for production. The wording is milder if the user accepts such
   // machines, for example for a test cluster.
   const unfitHeadlines =

@@ -8,7 +8,7 @@ import { strayMachines } from '../../input/cluster/subnets';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { domainOf, type Node } from '../../model/description/nodes';
 import { nodesAt, type Site } from '../../model/network/sites';
-import { levelWord } from '../../model/results/names';
+import { levelWord, partName } from '../../model/results/names';
 import { componentNames } from '../../model/sizing/components';
 import { editNote, type Note } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
@@ -24,7 +24,7 @@ const messages = {
     'The proposal uses {level:term} {name}. Today’s files do not name it, so it is assumed to be a new site.',
   ),
   newSites: tr(
-    'The proposal uses the sites {names}. Today’s files do not name them, so they are assumed to be new sites.',
+    'The proposal uses {names}. Today’s files do not name them, so they are assumed to be new sites.',
   ),
   misspeltSite: tr(
     'The proposal creates {level:term} {name}, and counts it as a new site. Did you mean {near}?',
@@ -32,7 +32,7 @@ const messages = {
   // The saved page takes the short form, which has no addresses.
   unplaced: {
     ...tr(
-      'The proposal does not move these machines, because their location is unknown: {addresses}.<cli> To give their location, put an edit such as `{edit}` before the edit `layout`.</cli>',
+      'The proposal does not move these machines, because their location is unknown: {addresses}.<cli> To say where they are, run this command again with one more --edit, such as `{edit}`. It must come before the layout.</cli>',
     ),
     short: tr('The location of some machines is unknown, so they stay.'),
   },
@@ -79,7 +79,9 @@ function newSites(proposal: Proposal): Note[] {
   const created = createdSites(descriptionOf(proposal.today), descriptionOf(proposal));
   const meant = created.filter(({ near }) => near === '');
   const [first, second] = meant;
-  const names = abbreviatedList(meant.map(({ name }) => name));
+  const names = abbreviatedList(
+    meant.map(({ level, name }) => partName(`${level}=${name}`, { withLevel: true })),
+  );
   return [
     ...created
       .filter(({ near }) => near !== '')

@@ -34,7 +34,7 @@ const messages = {
   ),
   noPd: tr('{place} has no PD, so each transaction still gets its timestamp from a PD elsewhere.'),
   follows: tr(
-    'The application is assumed to use only the TiDB in {place} after the change. If it runs elsewhere, set workload.zone.',
+    'The application is assumed to use only the TiDB in {place} after the change, so the other TiDB serve none of its QPS. If it runs elsewhere, set workload.zone.',
   ),
   application: tr(
     'If the application runs in {place}, also set workload.zone. The latency then assumes local leaders.',

@@ -52,7 +52,7 @@ const messages = {
   figure: tr('“{text}” is not a valid hardware size. Write one value, as in `{example}`.'),
   type: tr('“{text}” is not a known machine type. Give the cores and the memory instead.'),
   unknown: tr(
-    'Check that {keys} will fit the new machines, because the files do not give the {resource} of the old ones.',
+    'In the proposal’s files, check that {keys} will fit the {resource} of the new machines. The value is a guess, because today’s files do not give the {resource} of the old ones.',
   ),
   price: tr(
     'The price of a machine in the plan file stays the same. Change it under `prices` to see what the new hardware costs.',

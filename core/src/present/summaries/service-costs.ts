@@ -13,7 +13,7 @@ const serviceNames = {
 } satisfies Partial<Record<BillLine['what'], Template>>;
 
 const costRange = tr(
-  '{name} may cost between {low} and {high} USD a month. The table shows the best estimate, which is {cost} USD.',
+  '{name} may cost between {low} and {high} USD a month, instead of the estimated {cost} USD.',
 );
 
 /** The formatted monthly cost of one item of the bill that is not a machine. `range` is a sentence, or empty if the cost is certain. */

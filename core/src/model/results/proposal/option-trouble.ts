@@ -85,6 +85,10 @@ export function hasKind(name: string): boolean {
   return /^option/i.test(name);
 }
 
+export function movesLeaders(edit: string): boolean {
+  return /^\s*leaders\b/i.test(edit);
+}
+
 export function todaysVerdict(today: ComparedOption): Message {
   return message(messages.today, { verdict: verdictClause(today) });
 }

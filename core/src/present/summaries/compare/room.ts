@@ -2,9 +2,9 @@
 
 import { type Language, type Message, message, render, tr } from '../../../base/messages/message';
 import { paragraph } from '../../../base/messages/punctuation';
-import { printMostShare } from '../../../base/units/print';
+import { printBytes, printMostShare } from '../../../base/units/print';
 import type { ComparedOption, CompareResult } from '../../../model/results/proposal/compare-result';
-import { changeName } from '../../../model/results/proposal/option-trouble';
+import { changeName, movesLeaders } from '../../../model/results/proposal/option-trouble';
 import {
   assumesDisks,
   buysOnlyRepair,
@@ -24,6 +24,13 @@ const messages = {
   ),
   repair: tr('This limit leaves room to rebuild lost replicas.'),
   confined: tr('The limit falls because fewer stores can take over the replicas of a failed one.'),
+  pinned: tr(
+    'The placement rules that move the leaders also fix how many replicas their site holds. So fewer stores can take over the replicas of a failed one.',
+  ),
+  offset: tr(
+    'With {option}, TiKV’s disks can be filled to {after} instead of {before}. That makes up for a part of the space that the additional replicas take.',
+  ),
+  disks: tr('With {option}, each TiKV has {after} of disk space instead of {before}, on average.'),
   fits: tr('Today’s data still fits.'),
   assumedDisks: tr('{room} (assumed disks)'),
   title: tr('Room for data'),
@@ -44,8 +51,9 @@ function fillsOf(today: ComparedOption, option: ComparedOption) {
   const [before, after] = [today, option].map(({ holds }) => holds?.fill ?? 0);
   if (!before || !after || Math.abs(after / before - 1) < notableShare) return undefined;
   const hasLessRoom = (option.holds?.data?.mid ?? 0) < (today.holds?.data?.mid ?? 0);
-  return hasLessRoom === after < before
-    ? { before: printMostShare(before), after: printMostShare(after), hasLessRoom }
+  const isOffset = hasLessRoom && after > before && (option.replicas ?? 0) > (today.replicas ?? 0);
+  return hasLessRoom === after < before || isOffset
+    ? { before: printMostShare(before), after: printMostShare(after), hasLessRoom, isOffset }
     : undefined;
 }
 
@@ -64,21 +72,38 @@ export function roomReason({ options, data }: CompareResult): Message | undefine
   const [today, last] = [options[0], options.at(-1)];
   const fills = today && last && showsRoom(options) && fillsOf(today, last);
   if (!fills) return undefined;
+  const args = { before: fills.before, after: fills.after, option: changeName(last) };
+  if (fills.isOffset) return message(messages.offset, args);
   const { usedBytes, usedBytesWithoutRepair, limit } = last.holds ?? {};
   const keepsRoom = (usedBytesWithoutRepair ?? 0) > (usedBytes ?? 0);
   const isConfined = fills.hasLessRoom && haveSameStorage(today, last);
+  const confinement = last.edits?.every(movesLeaders) ? messages.pinned : messages.confined;
   // Only an option that has enough of everything today has a ✓, or lasts until some date.
   const fits = fills.hasLessRoom && data && (last.outcome.status === 'ok' || last.until !== '');
   return paragraph([
-    message(fills.hasLessRoom ? messages.lower : messages.higher, {
-      before: fills.before,
-      after: fills.after,
-      option: changeName(last),
-    }),
-    ...(keepsRoom ? [message(isConfined ? messages.confined : messages.repair)] : []),
+    message(fills.hasLessRoom ? messages.lower : messages.higher, args),
+    ...(keepsRoom ? [message(isConfined ? confinement : messages.repair)] : []),
     ...(limit ? [limit] : []),
     ...(fits ? [message(messages.fits)] : []),
   ]);
+}
+
+/** Gives the disks of the last option beside today's, if as many stores have another room for that reason. */
+export function diskReason({ options }: CompareResult): Message | undefined {
+  const [today, last] = [options[0], options.at(-1)];
+  if (!today || !last || options.some(({ holds }) => !holds || assumesDisks(holds))) return undefined;
+  const [stores, storesAfter] = [today, last].map(
+    ({ nodes }) => nodes.find(({ component }) => component === 'tikv')?.count,
+  );
+  const [before, after] = [today.holds?.diskBytes, last.holds?.diskBytes];
+  if (!stores || stores !== storesAfter || !before || !after) return undefined;
+  return Math.abs(after / before - 1) < notableShare
+    ? undefined
+    : message(messages.disks, {
+        option: changeName(last),
+        before: printBytes(before / stores, today.byteFamily, 'rough'),
+        after: printBytes(after / stores, today.byteFamily, 'rough'),
+      });
 }
 
 /** Returns the measure in which the room of an option compares with that of the others. */
@@ -135,7 +160,7 @@ export function roomCell(
       : figure;
   const keepsDisks = (holds.diskBytes ?? 0) >= (today.holds?.diskBytes ?? 0);
   const fills = explains && keepsDisks ? fillsOf(today, option) : undefined;
-  if (!fills?.hasLessRoom) return render(room, language);
+  if (!fills?.hasLessRoom || fills.isOffset) return render(room, language);
   return render(
     paragraph([message(messages.limited, { room, share: fills.after }), holds.limit ?? '']),
     language,

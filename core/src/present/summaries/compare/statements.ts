@@ -19,12 +19,15 @@ import { isWorse } from '../../../model/results/verdict';
 import { asSentence } from '../../screen';
 import type { Statement } from '../../summary';
 import { commandForSameCluster, guessText, statementsOf, stepStatements } from '../parts';
-import { roomReason } from './room';
+import { diskReason, roomReason } from './room';
 import { endedCause } from './survival';
-import { compareWaits, lossWait, queueReason } from './waits';
+import { compareWaits, leaderReason, lossWait, queueReason } from './waits';
 
 const messages = {
   writeFiles: tr('To get the proposal’s files, run this command again with --output DIR.'),
+  writeAnyway: tr(
+    'If you still want this change, run this command again with --output DIR to get the proposal’s files.',
+  ),
   seeSteps: tr('See the steps of the change:'),
   seeRisks: tr('See the steps of the change, and what to watch out for:'),
   seeRefusal: tr('See why the change is not safe, and what to do instead:'),
@@ -85,8 +88,13 @@ export function compareStatements(
       { id: 'ended-cause', topic: 'cause:ended', part: 'why', rank: 'main' },
       ended && message(messages.today, { sentence: asClause(ended) }),
     ),
+    ...statementsOf({ id: 'disks', topic: 'cause:disks', part: 'why', rank: 'main' }, diskReason(result)),
     ...statementsOf({ id: 'room', topic: 'cause:room', part: 'why', rank: 'main' }, roomReason(result)),
     ...statementsOf({ id: 'queues', topic: 'cause:queues', part: 'why', rank: 'main' }, queueReason(result)),
+    ...statementsOf(
+      { id: 'nearer', topic: 'cause:nearer', part: 'why', rank: isFailed ? 'detail' : 'main' },
+      leaderReason(result),
+    ),
     ...compareTroubles(result),
     ...changeRisk(last, language),
     ...statementsOf(
@@ -228,7 +236,7 @@ function stepsOf(
     write: isUnwritten
       ? step(
           'write',
-          messages.writeFiles,
+          status === 'failed' ? messages.writeAnyway : messages.writeFiles,
           undefined,
           isHarmful || (last.differsOnlyIn && !last.change?.steps) ? 'detail' : 'main',
         )

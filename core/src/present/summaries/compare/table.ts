@@ -39,7 +39,7 @@ const messages = {
   lossWait: tr('Wait of a write after a failure'),
   without: tr('{time} while site {site} is down'),
   assumed: tr('{time} (assumed distances)'),
-  repairRoom: tr('Room with automatic repair'),
+  repairRoom: tr('Automatic repair works up to'),
   outage: tr('Outage in a year'),
   fatal: tr('{effect}, if {level} {name} fails'),
   severalFatal: tr('outage if {level} {names} fails'),
@@ -263,8 +263,12 @@ export function compareTable(result: CompareResult, language: Language, standsAl
       ...row(messages.write, latency('writeMs')),
       ...row(messages.read, latency('readMs')),
     ]),
-    ...row(messages.mostQps, ({ mostQps }) =>
-      mostQps === null ? undefined : printNumber(Number(mostQps.toPrecision(2))),
+    // An overloaded option has no such figure, and the reason says so.
+    ...impliedIf(
+      options.slice(1).some(({ mostQps, outcome }) => mostQps === null && outcome.decidedBy === 'load'),
+      row(messages.mostQps, ({ mostQps }) =>
+        mostQps === null ? undefined : printNumber(Number(mostQps.toPrecision(2))),
+      ),
     ),
     ...impliedIf(!showsRoom(options), [
       ...row(roomTitle(options, language), (option) => roomCell(option, options, language, standsAlone)),

@@ -4,12 +4,16 @@ import { formatIn, type Language, type Message, message, tr } from '../../../bas
 import { printWait } from '../../../base/units/print';
 import { differsNoticeably } from '../../../model/network/waits';
 import type { ComparedOption, CompareResult } from '../../../model/results/proposal/compare-result';
+import { movesLeaders } from '../../../model/results/proposal/option-trouble';
 import { notableShare } from '../../../model/results/proposal/room-text';
 
 const messages = {
   mean: tr('The waits on the network are averages.'),
   meanFrom: tr('The waits on the network are averages, from {site}.'),
   afterLoss: tr('If site {site} fails after this change, a write then waits {time} on the network.'),
+  nearer: tr(
+    'With this change, the leaders are nearer to the TiDB that the application uses. So its requests spend less time on the network.',
+  ),
   queues: tr(
     'A write’s wait on the network falls from {before} to {time}, but busier servers delay it by more.',
   ),
@@ -47,6 +51,14 @@ export function queueReason({ options }: CompareResult): Message | undefined {
   return isSlower && after < before * (1 - notableShare)
     ? message(messages.queues, { before: printWait(before), time: printWait(after) })
     : undefined;
+}
+
+/** Says why the last option is faster, if it only moves the leaders. */
+export function leaderReason({ options }: CompareResult): Message | undefined {
+  const [today, last] = [options[0], options.at(-1)];
+  if (!today?.waits || !last?.waits || !last.edits?.every(movesLeaders)) return undefined;
+  const isNearer = last.waits.readMs < today.waits.readMs && last.waits.writeMs < today.waits.writeMs;
+  return isNearer && last.gains.some(({ what }) => what === 'latency') ? message(messages.nearer) : undefined;
 }
 
 /** Says how long a write of the last option waits while a site is down, if today's cluster has no such figure. */

@@ -11,8 +11,12 @@ import type { Statement, SummaryFigure } from '../../summary';
 import { statementsOf } from '../parts';
 
 const messages = {
-  oneWarning: tr('The import has 1 warning. Read it before you rely on the result.'),
-  warnings: tr('The import has {count} warnings. Read them before you rely on the result.'),
+  oneWarning: tr(
+    'The import has 1 warning<cli>, which is printed above this answer</cli>. Read it before you rely on the result.',
+  ),
+  warnings: tr(
+    'The import has {count} warnings<cli>, which are printed above this answer</cli>. Read them before you rely on the result.',
+  ),
   mean: tr('The peak load is not known yet.'),
   faster: tr('The disks hold more than the plan file expected for this day.'),
   oneMissing: tr('The input was understood, but it lacks {first}.'),

@@ -2,7 +2,7 @@
 
 import { hopTitle, kindTitle } from '../../../answers/network/names';
 import { type Format, formatIn, message, render, tr, trAs } from '../../../base/messages/message';
-import { joinList, punctuation } from '../../../base/messages/punctuation';
+import { asClause, joinList, punctuation } from '../../../base/messages/punctuation';
 import { printBandwidth, printShare, printWait } from '../../../base/units/print';
 import { type RequestKind, requestKinds } from '../../../model/network/hops';
 import { linkTitle, partName } from '../../../model/results/names';
@@ -25,6 +25,7 @@ import {
 
 const messages = {
   without: tr('without {failed}'),
+  doubted: tr('Until the files are corrected, these figures may be wrong: {waits}'),
   links: tr('Between two sites, each round trip takes the time of their link:'),
   busy: tr(
     'That link has only {bandwidth}. Its traffic is estimated at {traffic}, and should stay below {share} of the bandwidth.',
@@ -80,6 +81,9 @@ export function networkSummary(result: NetworkResult, options: SummaryOptions): 
   const showsLinks = links.length > 0 && sites.length + links.length <= maxTableRows;
   // Errors in the files only add to the headline.
   const headlineHasWaits = status === 'ok' || (decidedBy === 'files' && status === 'warning');
+  const waits = application && !headlineHasWaits && asSentence(application.sentence, language);
+  const isDoubted = decidedBy === 'files' && status === 'unknown';
+  const waitsHead = { id: 'waits', topic: 'waits', part: 'reason', rank: 'main' } as const;
   const busyLink = outcome.conditions.find(({ what, status }) => what === 'links' && status === 'warning');
   const [busiest] = decidedBy === 'links' ? links.toSorted((a, b) => (b.use ?? 0) - (a.use ?? 0)) : [];
   const more = [
@@ -100,16 +104,14 @@ export function networkSummary(result: NetworkResult, options: SummaryOptions): 
             traffic: printTraffic(busiest.bytesPerSecond?.mid ?? 0),
           }),
       ),
-      ...statementsOf(
-        { id: 'waits', topic: 'waits', part: 'reason', rank: 'main' },
-        application && !headlineHasWaits && asSentence(application.sentence, language),
-      ),
+      ...statementsOf(waitsHead, !isDoubted && waits),
       // Below another headline, the place of the leaders explains only the waits.
       ...remarksOf(result).map((one) =>
         one.id === 'leaders' && !headlineHasWaits
           ? { ...one, part: 'why' as const, rank: 'detail' as const }
           : one,
       ),
+      ...statementsOf(waitsHead, isDoubted && waits && message(messages.doubted, { waits: asClause(waits) })),
       ...statementsOf(
         {
           id: 'links',
