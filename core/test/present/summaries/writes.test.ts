@@ -63,7 +63,7 @@ describe('the summary of a simulation with writes', () => {
     const { figures, why } = screenOf(result);
     assert.deepEqual(
       figures.map(({ label }) => label),
-      ['Downtime', 'Writes accepted', 'Repair', 'Fullest disk'],
+      ['Downtime', 'Writes accepted', 'Repair', 'Fullest disk', 'Load'],
     );
     assert.ok(figuresOf(result).includes('Catch-up | done after 1 h'));
     assert.match(
