@@ -63,12 +63,12 @@ const cases: readonly Case[] = [
   {
     args: 'survive good.yaml bad.yaml --cluster good',
     code: 0,
-    says: /\n {2}This answer is about good\.yaml\.\n/,
+    says: /\n {2}This answer is about the cluster in good\.yaml\.\n/,
   },
   {
     args: 'survive good.yaml bad.yaml --cluster bad.yaml',
     code: 0,
-    says: /\n {2}This answer is about bad\.yaml\.\n/,
+    says: /\n {2}This answer is about the cluster in bad\.yaml\.\n/,
   },
   {
     args: 'survive good.yaml bad.yaml --cluster ugly',

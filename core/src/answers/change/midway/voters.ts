@@ -26,10 +26,10 @@ const messages = {
   step: tr('step {from}'),
   steps: tr('steps {from} to {to}'),
   addLearners: tr(
-    'To cut that time to minutes, first add the new replicas as learners, with a placement rule or policy. Once they have their data, raise the number of voters, and only then drop the learners.',
+    'To shorten that time, first add the new replicas as learners, with a placement rule or policy. Once they have their data, raise the number of voters, and only then drop the learners.',
   ),
   demote: tr(
-    'To cut that to minutes, ask for the surplus replicas as learners, with a placement rule or policy. Lower the number of voters right after that, and drop the learners last.',
+    'To shorten that time, ask for the surplus replicas as learners, with a placement rule or policy. Lower the number of voters right after that, and drop the learners last.',
   ),
 };
 
