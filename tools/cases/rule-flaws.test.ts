@@ -21,6 +21,7 @@ describe('the rules for every first screen', () => {
     ['maintenance', [failed, reason, table, '          and d', todo], [wrap]],
     ['change', [failed, reason, '\n1. Restart TiKV\n  # This takes long.'], []],
     ['change', [failed, reason], ['a mark without something to do']],
+    ['change', [failed, '  old → new', todo], ['a mark without a reason']],
     ['size --all', [failed], []],
   ];
   for (const [command, lines, flaws] of rows)

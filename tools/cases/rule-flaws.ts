@@ -24,10 +24,12 @@ function flawsOfAnswer(answer: string, isChange: boolean): Flaw[] {
   const lines = answer.split('\n');
   const [headline = '', below = ''] = lines;
   const hasAction = actionTitle.test(answer) || (isChange && /^1\. /m.test(answer));
+  // A change names its two versions below the reason.
+  const hasReason = /^ {2}\S/.test(below) && !/^ {2}\S+ → \S+$/.test(below);
   const isTrouble = !headline.startsWith('✓');
   const some = (kind: string, texts: readonly string[]) => texts.map((text) => ({ kind, text }));
   return [
-    ...some('a mark without a reason', isTrouble && !/^ {2}\S/.test(below) ? [headline] : []),
+    ...some('a mark without a reason', isTrouble && !hasReason ? [headline] : []),
     ...some('a mark without something to do', isTrouble && !hasAction ? [headline] : []),
     ...some('a script instead of a command', isChange ? [] : lines.filter((line) => scriptLine.test(line))),
     ...some(

@@ -39,6 +39,8 @@ const messages = {
   ),
   redeployed: tr('~ {subject}  (removed, and then added again)'),
   onlyRisk: tr('The change has a risk. {risk}'),
+  invalid: tr('The change cannot be carried out as it is written.'),
+  fixFirst: tr('Fix the errors in the files first.<cli> `regionwise check` shows them.</cli>'),
   more: tr('{sign} {count} more'),
 };
 
@@ -137,8 +139,17 @@ function changeStatements(result: ChangeResult): Statement[] {
   );
   const rest = remarks.slice(reasons.length);
   const others = rest.filter(({ status, topic }) => status && topic !== 'risks');
+  const isInvalid = ok && outcome.status === 'failed' && outcome.decidedBy === 'files';
   const statements: Statement[] = [
     ...reasons,
+    ...statementsOf(
+      { id: 'invalid', topic: 'cause:errors', part: 'reason' },
+      isInvalid && message(messages.invalid),
+    ),
+    ...statementsOf(
+      { id: 'fix-errors', topic: 'cause:errors', part: 'todo' },
+      isInvalid && message(messages.fixFirst),
+    ),
     ...rest.flatMap((one) => (one.topic === 'gain' && !one.status ? { ...one, part: 'why' as const } : [])),
     ...remarksOf(result).filter(({ part }) => part !== 'reason'),
     // The verdict of a refused change already mentions an outage.

@@ -50,7 +50,10 @@ describe('a comparison of layouts', () => {
     const row = compareTable(compared('layout three-regions'), 'en').rows.find(
       ({ title }) => title === 'Room for data',
     );
-    assert.match(String(row?.cells[1]), /may fill only to 37\s%\. .*rebuilt within its region, on 1 TiKV/);
+    assert.match(
+      String(row?.cells[1]),
+      /may fill only to 37\s%\. .*rebuilt within its region, which then has only 1 TiKV left/,
+    );
   });
 
   for (const [edit, id] of [

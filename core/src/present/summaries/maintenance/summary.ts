@@ -13,7 +13,7 @@ import { statusMarks } from '../../../model/results/outcome';
 import { busyShare } from '../../../model/results/overload';
 import { remarksOf } from '../../../model/results/statements/remark';
 import type { KeyFigure } from '../../key-figure';
-import type { Statement, Summary, Table } from '../../summary';
+import type { Statement, Summary, Table, Value } from '../../summary';
 import { leftColumn, rightColumn, type SummaryOptions, stepStatements, summaryOf } from '../parts';
 
 const columnTitles: Readonly<Record<MachineKind, Template>> = {
@@ -28,6 +28,10 @@ const messages = {
   takes: tr('Takes about'),
   total: tr('Total'),
   moreWaves: tr('{count} more waves'),
+  countMachines: tr('{count} machines'),
+  countNodes: tr('{count} Nodes'),
+  countPods: tr('{count} Pods'),
+  waveHas: tr('Wave {number} has {names}.'),
   inWave: tr('Wave {number}: {step}'),
   commands: tr('the commands of each wave'),
   onlyCommands: tr('the commands'),
@@ -116,9 +120,18 @@ function waveTable(
 ): Table {
   const format = formatIn(language);
   const timeOf = (ms: number) => render(printDuration(ms), language);
-  const namesOf = ({ machines, domain }: Wave) =>
-    render(abbreviatedList(machines, nameCount), language) +
-    (domain ? punctuation(language).remark(partName(domain)) : '');
+  const counted = { machine: messages.countMachines, node: messages.countNodes, pod: messages.countPods }[
+    kind
+  ];
+  const namesOf = ({ machines, domain }: Wave, index: number): Value => {
+    const names = render(abbreviatedList(machines, nameCount), language);
+    const place = domain ? punctuation(language).remark(partName(domain)) : '';
+    const narrow = {
+      text: format(counted, { count: machines.length }) + place,
+      sentence: format(messages.waveHas, { number: index + 1, names }),
+    };
+    return { text: names + place, ...(machines.length > 1 && { narrow }) };
+  };
   // A mark on every wave would tell nothing.
   const isMixed = new Set(waves.map(({ status }) => status)).size > 1;
   const numberOf = ({ status }: Wave, index: number) =>
@@ -131,7 +144,7 @@ function waveTable(
       rightColumn(format(messages.takes)),
     ],
     rows: [
-      ...shown.map((wave, index) => [numberOf(wave, index), namesOf(wave), timeOf(wave.ms)]),
+      ...shown.map((wave, index) => [numberOf(wave, index), namesOf(wave, index), timeOf(wave.ms)]),
       ...(shown.length < waves.length
         ? [['…', format(messages.moreWaves, { count: waves.length - shown.length }), '']]
         : []),
