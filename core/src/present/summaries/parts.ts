@@ -43,7 +43,7 @@ const messages = {
   missingReplicas: tr('A Region that lacks replicas can lose its majority with the next failure.'),
   stopNothing: tr('Stop no store until PD has added the missing replicas.'),
   load: tr('Load'),
-  unchecked: tr('not checked (to check it, add --qps 20k)'),
+  unchecked: tr('not checked<cli> (to check it, add --qps 20k)</cli>'),
   onlyError: tr('The error is “{title}”.'),
   firstError: tr('One of them is “{title}”.'),
   error: tr('The files have 1 error, so this answer may be wrong.<cli> `regionwise check` shows it.</cli>'),

@@ -24,7 +24,9 @@ describe('the margin of a design for the cost of a query', () => {
       const [guess] = screenOf(result).assumed;
       assert.match(
         guess?.text ?? '',
-        new RegExp(`take 2\\.8 ms, you need at least .*${high - middle} more TiDB`),
+        new RegExp(
+          `\\(2\\.8 ms\\)\\. If your queries are heavy, you need at least .*${high - middle} more TiDB`,
+        ),
       );
     });
 

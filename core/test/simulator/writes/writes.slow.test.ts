@@ -96,7 +96,7 @@ describe('what limits writes', () => {
 
   it('names the same gain for AUTO_RANDOM as a simulation with AUTO_RANDOM', () => {
     const { verdict } = simulated({ workload: table('primary: auto_increment'), scenario: load('50 MB/s') });
-    assert.match(verdict.next[0]?.title ?? '', /accepts 1[78]\d GB instead of 90 GB/);
+    assert.match(verdict.next[0]?.title ?? '', /accepts 1[78]\d GB of the writes instead of 90 GB/);
   });
 });
 
