@@ -107,7 +107,10 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
       workbench.webview().locator('.paste').getByRole('button', { name: 'Copy' }),
       workbench.webview().locator('.paste').getByRole('button', { name: 'Copied' }),
     );
-    assert.match(await page.evaluate(() => navigator.clipboard.readText()), /DO SLEEP\(300\).*; fi$/);
+    assert.match(
+      await page.evaluate(() => navigator.clipboard.readText()),
+      /DO SLEEP\(300\).* && mv -f status\.tmp status\.txt$/,
+    );
     await workbench.screenshot('design-10-command');
     await paste(printed(before).repeat(2));
     await workbench.webview().getByText('are only 0 s apart').waitFor();
