@@ -13,7 +13,8 @@ import type { MaintenanceFacts } from './findings';
 import type { StopObstacle } from './obstacles/obstacle';
 import type { JudgedStop } from './stops';
 
-const counted: Readonly<Record<MachineKind, Template>> = {
+/** Names a number of machines of each kind. */
+export const machineCounts: Readonly<Record<MachineKind, Template>> = {
   machine: tr('{count} machines'),
   node: tr('{count} Nodes'),
   pod: tr('{count} Pods'),
@@ -51,7 +52,7 @@ const messages = {
 export function machinesName(names: readonly string[], kind: MachineKind): Message {
   return names.length === 1
     ? message(single[kind], { name: names.join() })
-    : message(counted[kind], { count: names.length });
+    : message(machineCounts[kind], { count: names.length });
 }
 
 /** A breach, with the stop that causes it. */
@@ -142,7 +143,7 @@ function headlinesOf(findings: MaintenanceFacts): Record<'safe' | 'failed' | 'un
     stops.flatMap((stop) => stop.machines.map(({ name }) => name));
   const count = waves.length;
   if (named.length === 0) {
-    const args = { machines: message(counted[kind], { count: machines.length }), count };
+    const args = { machines: message(machineCounts[kind], { count: machines.length }), count };
     return {
       safe: [
         message(down.length > 0 ? messages.running : messages.all, args),
@@ -155,7 +156,7 @@ function headlinesOf(findings: MaintenanceFacts): Record<'safe' | 'failed' | 'un
             ? message(messages.blocked, { what: machinesName(namesOf(blocked), kind) })
             : message(messages.severalBlocked, {
                 count: blocked.length,
-                machines: message(counted[kind], { count: machines.length + down.length }),
+                machines: message(machineCounts[kind], { count: machines.length + down.length }),
               }),
       ],
       unknown: [message(messages.unknownWaves)],

@@ -1,6 +1,7 @@
 /** Builds the summary of `maintenance`: its waves as a table, and the steps of each. */
 
 import { levelOfWaves } from '../../../answers/maintenance/findings';
+import { machineCounts } from '../../../answers/maintenance/outcome';
 import { overviewId } from '../../../answers/maintenance/overview';
 import { roleName } from '../../../base/facts/roles';
 import { formatIn, type Language, message, render, type Template, tr } from '../../../base/messages/message';
@@ -28,9 +29,6 @@ const messages = {
   takes: tr('Takes about'),
   total: tr('Total'),
   moreWaves: tr('{count} more waves'),
-  countMachines: tr('{count} machines'),
-  countNodes: tr('{count} Nodes'),
-  countPods: tr('{count} Pods'),
   waveHas: tr('Wave {number} has {names}.'),
   inWave: tr('Wave {number}: {step}'),
   commands: tr('the commands of each wave'),
@@ -120,14 +118,11 @@ function waveTable(
 ): Table {
   const format = formatIn(language);
   const timeOf = (ms: number) => render(printDuration(ms), language);
-  const counted = { machine: messages.countMachines, node: messages.countNodes, pod: messages.countPods }[
-    kind
-  ];
   const namesOf = ({ machines, domain }: Wave, index: number): Value => {
     const names = render(abbreviatedList(machines, nameCount), language);
     const place = domain ? punctuation(language).remark(partName(domain)) : '';
     const narrow = {
-      text: format(counted, { count: machines.length }) + place,
+      text: format(machineCounts[kind], { count: machines.length }) + place,
       sentence: format(messages.waveHas, { number: index + 1, names }),
     };
     return { text: names + place, ...(machines.length > 1 && { narrow }) };
