@@ -12,6 +12,7 @@ import {
   type PlannedHost,
   withPlan,
 } from '../input/cluster/apply-plan';
+import { withInstances } from '../input/cluster/as-running';
 import type { Cluster, Label, StatedDiskSpeed } from '../input/cluster/cluster';
 import { isStore } from '../input/cluster/cluster';
 import { baseOf, filesOf } from '../input/cluster/described-in';
@@ -136,7 +137,7 @@ export function withPlanApplied(cluster: Cluster, plan: Plan): Cluster {
     const host = takesPlannedDomains ? plan.hosts.get(instance.host?.value ?? instance.id) : undefined;
     return host === undefined ? instance : { ...instance, plannedDomains: labelsOf(host) };
   });
-  const located = withSites({ ...cluster, instances }, plan.sites);
+  const located = withSites(withInstances(cluster, instances), plan.sites);
   return withMachineTypes(withPlan(located, hardwareOf(withFullLevel(plan, cluster))));
 }
 

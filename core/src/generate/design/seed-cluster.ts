@@ -8,6 +8,7 @@ import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import type { DimensionName } from '../../base/units/dimension';
 import { exactly } from '../../base/units/quantity';
+import { withInstances } from '../../input/cluster/as-running';
 import type { Planned } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { withPlanApplied } from '../../workspace/plans';
@@ -94,7 +95,7 @@ function withHardware(
   const newPlan = { ...plan, hardware: new Map(plan.hardware).set(role, section) };
   // The resources of the first seed would otherwise count as limits of the processes.
   const instances = cluster.instances.map((one) => (one.role === role ? { ...one, resources: {} } : one));
-  return describeCluster(withPlanApplied({ ...cluster, instances }, newPlan), newPlan);
+  return describeCluster(withPlanApplied(withInstances(cluster, instances), newPlan), newPlan);
 }
 
 /**

@@ -7,6 +7,7 @@ import { groupBy } from '../../base/collections/maps';
 import { present } from '../../base/collections/present';
 import { sum } from '../../base/collections/sum';
 import type { MachineType } from '../../base/facts/clouds/machine-type';
+import { withInstances } from './as-running';
 import type { Cluster, Instance, Label, Resources, StatedDiskSpeed } from './cluster';
 import { isStore } from './cluster';
 import { dataDirOf } from './data-dir';
@@ -65,8 +66,7 @@ export function withPlan(cluster: Cluster, plan: PlannedHardware): Cluster {
   // A version from a flag or from the settings takes priority over the plan's.
   const keepsClusterVersion = cluster.version.origin === 'setting' || version === undefined;
   return {
-    ...cluster,
-    instances,
+    ...withInstances(cluster, instances),
     version: keepsClusterVersion ? cluster.version : version,
     ...(survive === undefined ? {} : { survive }),
   };

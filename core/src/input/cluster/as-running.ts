@@ -24,6 +24,24 @@ export function asRunning(cluster: Cluster): Cluster {
   return { ...cluster, instances: cluster.instances.filter((instance) => !absent.has(instance)) };
 }
 
+/** Returns the cluster with changed copies of its instances, in the same order. Each keeps what the dumps say about it. */
+export function withInstances(cluster: Cluster, instances: readonly Instance[]): Cluster {
+  const { running } = cluster;
+  if (running === undefined) return { ...cluster, instances };
+  const copies = new Map(cluster.instances.map((one, index) => [one, instances[index]]));
+  const copyOf = (one: Instance) => copies.get(one) ?? one;
+  return {
+    ...cluster,
+    instances,
+    running: {
+      ...running,
+      storeOf: new Map([...running.storeOf].map(([one, store]) => [copyOf(one), store])),
+      absent: new Set([...running.absent].map(copyOf)),
+      unlisted: new Set([...running.unlisted].map(copyOf)),
+    },
+  };
+}
+
 /** Returns the cluster with its dumps, even if its file has stores that do not run yet and so is a proposal. */
 export function asDeployed(cluster: Cluster): Cluster {
   return cluster.proposed?.deployed ?? cluster;
@@ -79,7 +97,7 @@ export function withoutOfflineMarks(cluster: Cluster, isOutranked: (store: Insta
   const instances = cluster.instances.map((one) =>
     losesMark(one) ? { ...one, offlineMark: undefined } : one,
   );
-  return { ...cluster, instances };
+  return withInstances(cluster, instances);
 }
 
 /** Returns whether PD has removed a store permanently. The topology may still list the store. */

@@ -5,6 +5,7 @@ import { sum } from '../../base/collections/sum';
 import type { MachineType } from '../../base/facts/clouds/machine-type';
 import { machineType } from '../../base/facts/clouds/machine-types';
 import { isOtherMachine } from '../../input/cluster/apply-plan';
+import { withInstances } from '../../input/cluster/as-running';
 import type { Cluster, Instance, KubernetesIdentity, Resources } from '../../input/cluster/cluster';
 import { instanceTypeOf } from '../../input/cluster/node-locations';
 import type { Sourced } from '../../input/cluster/source';
@@ -27,7 +28,7 @@ export function withNodeTypes(cluster: Cluster): Cluster {
     if (type === undefined || planned || isOtherMachine(type, machineCores, machineMemoryBytes)) return pod;
     return { ...pod, resources: resourcesOn(pod, type, podCount) };
   });
-  return { ...cluster, instances };
+  return withInstances(cluster, instances);
 }
 
 function namesTypes({ nodes = [], listedPods }: KubernetesIdentity): boolean {

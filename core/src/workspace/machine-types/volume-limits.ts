@@ -4,6 +4,7 @@ import { groupBy } from '../../base/collections/maps';
 import { present } from '../../base/collections/present';
 import { localRoomFor } from '../../base/facts/clouds/machine-type';
 import { statedSpeedOf } from '../../input/cluster/apply-plan';
+import { withInstances } from '../../input/cluster/as-running';
 import {
   type Cluster,
   type Instance,
@@ -30,7 +31,7 @@ export function withVolumeLimits(cluster: Cluster): Cluster {
     const resources = limited.get(one);
     return resources ? { ...one, resources } : one;
   });
-  return { ...cluster, instances };
+  return withInstances(cluster, instances);
 }
 
 /** Returns true if a store is on a volume of a known type. A disk that fits on the type's local disks is taken for those. */

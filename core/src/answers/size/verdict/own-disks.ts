@@ -3,6 +3,7 @@
 import { groupBy } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
 import { type Message, message, tr } from '../../../base/messages/message';
+import { withInstances } from '../../../input/cluster/as-running';
 import type { Instance } from '../../../input/cluster/cluster';
 import { likelyMounts } from '../../../input/cluster/data-dir';
 import { type Description, describeCluster } from '../../../model/description/describe';
@@ -54,6 +55,6 @@ const describedWithOwnDisks = remembered(
       }
     if (withOwnDisk.size === 0) return undefined;
     const instances = cluster.instances.map((one) => withOwnDisk.get(one) ?? one);
-    return describeCluster({ ...cluster, instances }, plan);
+    return describeCluster(withInstances(cluster, instances), plan);
   },
 );

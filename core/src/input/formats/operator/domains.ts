@@ -11,6 +11,7 @@
 
 import { sum } from '../../../base/collections/sum';
 import type { KubernetesNode } from '../../../engines/scheduler/model';
+import { withInstances } from '../../cluster/as-running';
 import {
   type Cluster,
   type Instance,
@@ -51,7 +52,6 @@ export function withSites(cluster: Cluster, sites: readonly PlannedZone[]): Clus
   const levels = cluster.replication.locationLabels.value;
   const pods = cluster.instances.map((pod) => withKnownLocation(pod, cluster));
   const statedLabelsByPod = new Map(pods.map(({ pod, stated }) => [pod.id, stated]));
-  const knownLabelsByPod = new Map(pods.map(({ pod, known }) => [pod.id, known]));
   const knownSites = sites.length > 0 ? sites : sitesOfPods([...statedLabelsByPod.values()]);
   const located = { ...kubernetes, sites: [...new Set(knownSites.map(({ zone }) => zone))] };
   const podSets = kubernetes.podSets.map((set) => {
@@ -69,12 +69,12 @@ export function withSites(cluster: Cluster, sites: readonly PlannedZone[]): Clus
     sentLevels,
     regionByZone,
     statedLabelsByPod,
-    knownLabelsByPod,
+    new Map(pods.map(({ pod, known }) => [pod.id, known])),
   );
   const instances = pods.map(({ pod, known, isComplete }) =>
     withLabels(pod, known, (isComplete ? undefined : assumedLabelsByPod.get(pod.id)) ?? []),
   );
-  return { ...cluster, instances, kubernetes: { ...located, podSets } };
+  return { ...withInstances(cluster, instances), kubernetes: { ...located, podSets } };
 }
 
 /**

@@ -11,6 +11,7 @@ import type { Role } from '../../../base/facts/roles';
 import { maxCopiesPerChild } from '../../../engines/placement/copies-per-child';
 import { refusalOfEmpty } from '../../../engines/scheduler/filters';
 import type { KubernetesNode } from '../../../engines/scheduler/model';
+import { withInstances } from '../../../input/cluster/as-running';
 import {
   type Cluster,
   type Instance,
@@ -151,7 +152,10 @@ function onNodes(
     const plannedDomains = [...kept, ...domains.filter(({ key }) => takes(key)).map(guessed)];
     return { ...pod, labels: [...own, ...added.map(guessed)], plannedDomains };
   };
-  return { ...cluster, instances: cluster.instances.map(located), kubernetes: { ...kubernetes, nodeOfPod } };
+  return {
+    ...withInstances(cluster, cluster.instances.map(located)),
+    kubernetes: { ...kubernetes, nodeOfPod },
+  };
 }
 
 /** Returns true if `lost` are a majority of PD or of some Region's replicas, or all TiDB. `pods` are all of their role. */

@@ -1,5 +1,6 @@
 /** Gives the stores of a cluster another size of memory, without editing its files. */
 
+import { withInstances } from '../../../input/cluster/as-running';
 import { type Cluster, type Instance, isTiKV } from '../../../input/cluster/cluster';
 import type { Sourced } from '../../../input/cluster/source';
 import { machineOf } from '../components';
@@ -25,5 +26,5 @@ export function withOtherMemory(cluster: Cluster, factor: number, assumedBytes: 
     return { ...instance, resources: { ...resources, ...machine, ...own } };
   };
   const instances = cluster.instances.map((one) => (machines.has(machineOf(one)) ? resized(one) : one));
-  return { ...cluster, instances };
+  return withInstances(cluster, instances);
 }

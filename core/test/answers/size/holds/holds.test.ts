@@ -78,6 +78,30 @@ describe('what the nodes hold', () => {
       assert.equal(holds.qps === null, text === stores || text === laptop);
     });
 
+  // PD stops at 80 %, and TiKV's placeholder file takes 1 %. Measured space replaces the 5 % that ext4 may reserve.
+  for (const [name, plan] of [
+    ['no plan file', undefined],
+    ['no hardware', 'version: v8.5.0'],
+    ['the cores of TiKV alone', 'hardware: { tikv: { cpu: 16 } }'],
+    ['all hardware', hardware('1 TiB')],
+  ] as const)
+    it(`keeps what the saved stores show, with ${name}`, () => {
+      const status = { capacity: '1TiB', available: '724GiB', used_size: '300GiB', region_count: 3000 };
+      const saved = [...'fgh'].map((host, at) => ({
+        store: { id: at + 1, address: `${host}:${20160 + at}`, state_name: 'Up' },
+        status,
+      }));
+      const { clusters, plans } = openWorkspace([
+        { path: 'topology.yaml', text: plain },
+        { path: 'state/store.json', text: JSON.stringify({ count: 3, stores: saved }), state: true },
+        ...(plan === undefined ? [] : [{ path: 'topology.plan.yaml', text: plan }]),
+      ]);
+      const [cluster] = clusters;
+      assert.ok(cluster);
+      const { fill } = holdsOf(describeCluster(cluster, plans.get(cluster)));
+      assert.ok(fill !== null && fill >= 0.789 && fill <= 0.801, `${fill}`);
+    });
+
   it('gives TiFlash a figure at which the verdict turns', () => {
     const text = topology({ ...apart, tiflash: 'ij' });
     // Each of two nodes has a whole replica: 2 TB × 79 % ÷ 0.444.

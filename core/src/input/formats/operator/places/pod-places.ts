@@ -8,6 +8,7 @@ import { sum } from '../../../../base/collections/sum';
 import { spareMembers } from '../../../../base/facts/majority';
 import type { Role } from '../../../../base/facts/roles';
 import type { KubernetesNode } from '../../../../engines/scheduler/model';
+import { withInstances } from '../../../cluster/as-running';
 import type { Cluster, Instance, KubernetesIdentity, Label } from '../../../cluster/cluster';
 import { isMachineLevel, isZoneLevel } from '../../../cluster/level-names';
 import { labelValue } from '../../../cluster/location';
@@ -58,7 +59,7 @@ function withDomainsOf(cluster: Cluster, domainsOf: (pod: Instance) => readonly 
   });
   return instances.every((pod, index) => pod === cluster.instances[index])
     ? cluster
-    : { ...cluster, instances };
+    : withInstances(cluster, instances);
 }
 
 /** Locates evenly spread Pods, if PD has no label for a zone. A level above the machines may stand for the zones. */
