@@ -3,10 +3,11 @@
  * environment variable or HTTP header may be a secret. So their values are hidden unless the name is known as harmless.
  */
 
+import { isNearMatch } from '../findings/nearest';
 import { parseFile } from '../text/parse';
 import type { YamlNode } from '../text/tree/node';
 import { absolute } from '../text/tree/place';
-import { asMap, find, isMerge, resolve, textAt } from '../text/tree/walk';
+import { asMap, isMerge, resolve, textAt } from '../text/tree/walk';
 import { holdsSecret, type Secret, secretsIn, wholeSpan } from './in-tree';
 import { isPublicValue } from './patterns/names';
 
@@ -41,7 +42,8 @@ export function hiddenValuesIn(root: YamlNode | undefined, key = ''): Secret[] {
       const name = textAt(asMap(item), 'name');
       // The `name` and the `valueFrom` of a variable are public.
       const isVariable = name !== undefined && variableOrHeader.test(`${path.at(-1) ?? key}.${name}`);
-      visit(isVariable ? find(asMap(item), 'value')?.value : item, [...path, name ?? `${index}`]);
+      const value = asMap(item)?.pairs.find((pair) => isNearMatch(pair.key.text, 'value'))?.value;
+      visit(isVariable ? value : item, [...path, name ?? `${index}`]);
     });
   };
   visit(root, []);

@@ -6,6 +6,7 @@
  */
 
 import { once, remembered, rememberedEach } from '../collections/remembered';
+import { isNearMatch } from '../findings/nearest';
 import { parseFile } from '../text/parse';
 import { parseTomlText } from '../text/toml/toml';
 import type { MapNode, Pair, ScalarNode, SequenceNode, YamlNode } from '../text/tree/node';
@@ -191,8 +192,8 @@ function secretsInMap(map: MapNode, name: string): readonly Secret[] {
 
 /** Returns the name that decides whether a pair's value is a secret. `mapName` is the key under which the map stands. */
 function effectiveKeyName({ key: { text } }: Pair, map: MapNode, mapName: string): string {
-  // An environment variable or a header is a map with a `name` and a `value`.
-  if (text === 'value') return textAt(map, 'name') ?? patchedKeyName(map) ?? text;
+  // An environment variable or a header is a map with a `name` and a `value`. A finding prints a misspelt key's line.
+  if (isNearMatch(text, 'value')) return textAt(map, 'name') ?? patchedKeyName(map) ?? text;
   if ((text === 'data' || text === 'stringData') && textAt(map, 'kind') === 'Secret') return 'credentials';
   // The values in a map of `passwords` or `credentials` are secrets. That does not hold for maps with other secret
   // names, such as `secret` and `authorization`, which may also hold ordinary settings.
