@@ -25,7 +25,7 @@ const messages = {
   steps: tr('{count} more steps'),
   oneOption: tr('1 more option'),
   options: tr('{count} more options'),
-  everyOption: tr('any other options'),
+  everyOption: tr('other possible options'),
   oneAssumption: tr('1 assumption'),
   assumptions: tr('{count} assumptions'),
 };

@@ -110,7 +110,7 @@ describe('a first screen', () => {
           said('b', 'todo', 'detail', { isAlternative: true, standsFor: () => undefined }),
         ],
         'a',
-        'any other options and the details',
+        'other possible options and the details',
       ],
     ];
   for (const [name, statements, shown, footer] of table)

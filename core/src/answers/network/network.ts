@@ -4,7 +4,7 @@ import { sum } from '../../base/collections/sum';
 import { type Message, message, tr } from '../../base/messages/message';
 import { listOf, paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
-import { printWait } from '../../base/units/print';
+import { printShare, printWait } from '../../base/units/print';
 import { replicaReadVariable } from '../../input/config/counted-variables';
 import type { Description } from '../../model/description/describe';
 import { asLikely, type FailedDomain } from '../../model/description/failures/failed-domain';
@@ -30,7 +30,9 @@ const messages = {
   from: tr('From {site}, a read waits {read} on the network, and a write {write}'),
   without: tr('Without {failure}, a read waits {read} on the network, and a write {write}'),
   leaders: tr('The Regions’ leaders are in {sites}, so requests go there.'),
-  leadersAnywhere: tr('The Regions’ leaders are in {count} sites, so most requests cross a link.'),
+  leadersAnywhere: tr(
+    'The Regions’ leaders are in {count} sites, so {share} of the round trips to them cross a link. The others stay within a site, and take {time}.',
+  ),
   readHops: tr(
     'A read makes {total} round trips: on average {pd} to PD’s leader for a timestamp, and {tikv} to TiKV. The extra half round trip is the wait for TiDB’s previous batch of timestamps.',
   ),
@@ -109,13 +111,8 @@ export function networkAnswer(described: Description, down: readonly FailedDomai
 function networkRemarks(described: Description, network: Network, serves: boolean) {
   const { nodes } = described;
   const overload = serves && network === described.network && besideOverload(described);
-  const { sites, leaders, application } = network;
+  const { sites, application } = network;
   const siteCount = sites.all.length;
-  const leading = leaders.filter(({ share }) => share > 0).map(({ site }) => site.name);
-  const ofLeaders = message(leading.length > 2 ? messages.leadersAnywhere : messages.leaders, {
-    count: leading.length,
-    sites: listOf(leading, 'or'),
-  });
   const { length: count } = application.places;
   const outranked = outrankedVariables(described).flatMap(({ name, sentence }) =>
     name === replicaReadVariable ? sentence : [],
@@ -123,7 +120,7 @@ function networkRemarks(described: Description, network: Network, serves: boolea
   // biome-ignore format: a table
   return remarksFrom([
     { id: 'not-serving', topic: 'waits', part: 'reason', rank: 'main', texts: [!serves && message(messages.notServing)] },
-    { id: 'leaders', topic: 'leaders', part: 'reason', rank: 'main', texts: [serves && siteCount > 1 && ofLeaders] },
+    { id: 'leaders', topic: 'leaders', part: 'reason', rank: 'main', texts: [serves && siteCount > 1 && leaderSentence(network)] },
     { id: 'read-hops', topic: 'waits:read', part: 'why', rank: 'main', texts: [serves && message(messages.readHops, roundTripsOf('read', network))] },
     { id: 'write-hops', topic: 'waits:write', part: 'why', rank: 'main', texts: [serves && message(messages.writeHops, roundTripsOf('write', network))] },
     { id: 'close-reads', topic: 'waits:replicas', part: 'also', rank: 'main', texts: serves ? closeReadsProblem(network) : [] },
@@ -134,6 +131,27 @@ function networkRemarks(described: Description, network: Network, serves: boolea
     { id: 'no-tidb', topic: 'tidb:unlisted', part: 'assumed', rank: 'main', texts: [nodes.every(({ role }) => role !== 'tidb') && message(messages.noTidb)] },
     { id: 'mean', topic: 'waits:mean', part: 'assumed', rank: 'main', texts: [serves && count > 1 && application.standing !== 'stated' && message(messages.mean, { count })] },
   ]);
+}
+
+/** Says where the leaders are. If they are spread, it gives what a reader needs to work out the mean round trip. */
+function leaderSentence({ leaders, application, links }: Network): Message {
+  const leading = leaders.filter(({ share }) => share > 0);
+  const [first, , third] = leading;
+  if (first === undefined || third === undefined)
+    return message(messages.leaders, {
+      sites: listOf(
+        leading.map(({ site }) => site.name),
+        'or',
+      ),
+    });
+  const local = application.places.map(
+    ({ site, share }) => share * (leading.find((one) => one.site === site)?.share ?? 0),
+  );
+  return message(messages.leadersAnywhere, {
+    count: leading.length,
+    share: printShare(1 - sum(local), 'rough'),
+    time: printWait(links.distance(first.site, first.site).roundTripMs.mid),
+  });
 }
 
 /** Counts the mean round trips of a request, by where they go. */

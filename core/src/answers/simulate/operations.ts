@@ -75,13 +75,13 @@ const reasons = {
 };
 
 const operatorLimit = tr('{name} ({value} operators at once)');
-const storeLimit = tr('the store limit {name} ({stores} × {value} per minute)');
+const storeLimit = tr('the store limit {name} ({stores} stores × {value} replicas a minute)');
 const speedTemplates = {
-  snapshots: tr('snap-io-max-bytes-per-sec ({stores} × {value}/s)'),
-  network: tr('the network bandwidth ({stores} × {value}/s)'),
-  'disk-bandwidth': tr('the disk bandwidth ({stores} × {value}/s)'),
-  io_write_bandwidth_max: tr('io_write_bandwidth_max ({stores} × {value}/s)'),
-  iops: tr('the disk IOPS (enough for {stores} × {value}/s)'),
+  snapshots: tr('snap-io-max-bytes-per-sec ({stores} stores × {value}/s)'),
+  network: tr('the network bandwidth ({stores} stores × {value}/s)'),
+  'disk-bandwidth': tr('the disk bandwidth ({stores} stores × {value}/s)'),
+  io_write_bandwidth_max: tr('io_write_bandwidth_max ({stores} stores × {value}/s)'),
+  iops: tr('the disk IOPS (enough for {stores} stores × {value}/s)'),
 };
 const limitTemplates: Readonly<Record<PaceLimit['name'], Template>> = {
   'add-peer': storeLimit,

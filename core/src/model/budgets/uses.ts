@@ -22,6 +22,7 @@ import type { Demand } from '../sizing/demand';
 import { firstTimeOf, timeFields } from '../sizing/forecast/deadline';
 import { memoryLoadsByComponent } from '../sizing/memory/loads';
 import { worstExcesses } from '../sizing/memory/machines';
+import { knowsTiflashCpu } from '../sizing/tiflash/queries';
 import { memoryBudgetsOf } from './memory/loaded';
 
 /** Returns the uses, sorted by the month in which they reach their limit, and then by use relative to the limit. */
@@ -47,6 +48,8 @@ export function usesOf(described: Description, horizon: number, needsSample: boo
     if (isDeadline && first === undefined) return [];
     const isEstimated =
       resource === 'cpu' && !(`${roleOf(component)}Cpu` in (demand.subject.plan?.observed ?? {}));
+    const countsOnlyWrites =
+      resource === 'cpu' && component === 'tiflash' && !knowsTiflashCpu(demand.subject.plan);
     return Number.isFinite(use) && use > 0
       ? [
           {
@@ -57,6 +60,7 @@ export function usesOf(described: Description, horizon: number, needsSample: boo
             limit,
             ...timeFields(first),
             ...(isEstimated && { isEstimated }),
+            ...(countsOnlyWrites && { countsOnlyWrites }),
           },
         ]
       : [];

@@ -304,6 +304,8 @@ export interface Use {
   readonly daysLeft?: number;
   /** True for a use of CPU that follows from the workload, and not from a measurement. */
   readonly isEstimated?: true;
+  /** True for TiFlash's CPU if the files give no queries for it. */
+  readonly countsOnlyWrites?: true;
 }
 
 export interface Bottleneck extends Use {

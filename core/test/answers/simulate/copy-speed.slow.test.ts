@@ -31,9 +31,9 @@ function assertTime(seconds: number, bytes: number, bytesPerSecond: number): voi
 
 describe('the hardware limits the copying of Regions', () => {
   for (const [what, today, wanted, bytes, speed, bottleneck] of [
-    ['the network', network, network, 600e9, 12.5e6, /network bandwidth \(1 × 12.5 MB/],
+    ['the network', network, network, 600e9, 12.5e6, /network bandwidth \(1 store × 12.5 MB/],
     ['the network of the new machine', '', network, 600e9, 12.5e6, /network/],
-    ['the disk of the new machine', '', slowDisk(4), 600e9, 2e6, /disk bandwidth \(1 × 2 MB/],
+    ['the disk of the new machine', '', slowDisk(4), 600e9, 2e6, /disk bandwidth \(1 store × 2 MB/],
     ['IOPS alone', '', '  tikv: { disks: [{ iops: 40 }] }', 600e9, 40 * 256 * 1024, /IOPS/],
     [
       'the disk of a store that leads a third of the Regions',
@@ -41,7 +41,7 @@ describe('the hardware limits the copying of Regions', () => {
       slowDisk(1),
       200e9,
       2e6,
-      /disk bandwidth \(1 × 2 MB/,
+      /disk bandwidth \(1 store × 2 MB/,
     ],
   ] as const)
     it(`replaces one of three stores at the speed of ${what}`, () => {

@@ -36,18 +36,18 @@ const scaleOut = 'do: scaleOut, topology: more.yaml';
 
 describe('how long an operation takes', () => {
   const rows: readonly (readonly [string, readonly string[], number, RegExp, string?])[] = [
-    ['300 copies to two stores, 15 a minute', [`0 s, ${scaleIn}`], 10, /add-peer \(2 × 15/],
+    ['300 copies to two stores, 15 a minute', [`0 s, ${scaleIn}`], 10, /add-peer \(2 stores × 15/],
     [
       'twice the limit',
       ['0 s, do: set, config: { store-limit: 30 }', `0 s, ${scaleIn}`],
       5,
-      /add-peer \(2 × 30/,
+      /add-peer \(2 stores × 30/,
     ],
     [
       'a limit that is set later caps the leaving store',
       [`0 s, ${scaleIn}`, '0 s, do: set, config: { store-limit: 20 }'],
       15,
-      /remove-peer \(1 × 20/,
+      /remove-peer \(1 store × 20/,
     ],
     [
       'snapshots of 100 MiB/s',
@@ -65,8 +65,14 @@ describe('how long an operation takes', () => {
       70,
       /add-peer/,
     ],
-    ['225 copies to a fourth store of a zone', [`0 s, ${scaleOut}`], 15, /add-peer \(1 × 15/],
-    ['a third zone takes a copy of every Region', [`0 s, ${scaleOut}`], 60, /add-peer \(1 × 15/, zoned(2, 2)],
+    ['225 copies to a fourth store of a zone', [`0 s, ${scaleOut}`], 15, /add-peer \(1 store × 15/],
+    [
+      'a third zone takes a copy of every Region',
+      [`0 s, ${scaleOut}`],
+      60,
+      /add-peer \(1 store × 15/,
+      zoned(2, 2),
+    ],
     ['nine restarts of half a minute', ['0 s, do: restart'], 4.7, /one restart after another/],
   ];
   for (const [what, events, minutes, bottleneck, topology] of rows) {

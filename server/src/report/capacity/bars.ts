@@ -142,13 +142,9 @@ export function gauge(
   const fullWidthBytes = Math.max(totalBytes ?? 0, neededBytes) || 1;
   const percentOf = (bytes: number) => `${((100 * bytes) / fullWidthBytes).toFixed(2)}%`;
   let endBytes = 0;
-  const boxes = segments.map(({ shade, label, bytes, text }, index) => {
+  const boxes = segments.map(({ shade, label, bytes, text }) => {
     endBytes += bytes;
-    const [number, unit] = text.split(' ');
-    // Omit the unit after the first segment if all segments have the same unit.
-    const amount =
-      index > 0 && segments.every((segment) => segment.text.endsWith(` ${unit}`)) ? number : text;
-    return html`<foreignObject x="${percentOf(endBytes - bytes)}" width="${percentOf(bytes)}" height="100%"><div class="shade-${shade}" title="${label} ${text}"><span>${label}</span> <span>${amount}</span></div></foreignObject>`;
+    return html`<foreignObject x="${percentOf(endBytes - bytes)}" width="${percentOf(bytes)}" height="100%"><div class="shade-${shade}" title="${label} ${text}"><span>${label}</span> <span>${text}</span></div></foreignObject>`;
   });
   const availableWidth = percentOf(totalBytes ?? fullWidthBytes);
   const overflowLine =

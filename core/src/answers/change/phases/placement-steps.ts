@@ -73,16 +73,16 @@ export function setReplication(
   text: string,
   old: string,
   waits: boolean,
+  kind = setInPdStep,
 ): void {
   const key = `replication.${name}`;
-
   const commands = [setPdSetting(key, text)];
   // On Kubernetes this also relabels the stores, because TiDB Operator copies PD's location labels from the Nodes.
   if (name === 'location-labels' && runbook.described.isKubernetes) takeWantedLabels(runbook);
   const oldText = runbook.state.pdSettings.has(key) ? old || "''" : '?';
   const args = { keys: `${name} = ${text || "''"}`, old: `${name} = ${oldText}` };
   const at = runbook.difference.settings.filter((one) => one.key === key).map((one) => one.at);
-  addConfiguringStep(runbook, { kind: { ...setInPdStep, before: [allHealthy] }, args, commands, at }, waits);
+  addConfiguringStep(runbook, { kind: { ...kind, before: [allHealthy] }, args, commands, at }, waits);
 }
 
 /** Adds the step that brings the rules and policies to their wanted state, if they are not in it. */

@@ -3,10 +3,12 @@
  * the removal of old stores. Only the last step waits for the data, so that no copy moves twice.
  */
 
+import { tr } from '../../../base/messages/message';
 import { changesPlacement } from '../../../model/difference/placement';
-import type { Phase } from '../runbook';
+import type { Phase, StepKind } from '../runbook';
 import { followsRules } from '../state';
 import { deleteStaleLabels } from './labels';
+import { setInPdStep } from './pd-settings';
 import { placeByRules } from './placement-by-rules';
 import { changedReplication, changeRules, setReplication } from './placement-steps';
 import { addLabelDeletions, addPostponedRestart, relabel } from './relabel';
@@ -16,19 +18,32 @@ import { addScaleOutSteps } from './scale-out';
 /** A function that adds one step. If `waits` is true, the step lasts until PD has moved all data. */
 type AddStep = (waits: boolean) => void;
 
+const suspendingStep: StepKind = {
+  ...setInPdStep,
+  title: tr('Set {keys} in PD, so that it accepts the labels while they change'),
+  ifSkipped: tr(
+    'PD refuses each store whose labels differ from location-labels, so that store cannot start.',
+  ),
+};
+
+const resumingStep: StepKind = {
+  ...setInPdStep,
+  ifSkipped: tr('PD goes on accepting stores whose labels differ from location-labels.'),
+};
+
 export const placementPhase: Phase = (runbook) => {
   const name = 'strictly-match-label';
   const isStrict = runbook.described.view.config.replication.strictlyMatchLabel;
   const wanted = changedReplication(runbook, name) ?? `${isStrict}`;
-  // With strictly-match-label, PD refuses labels that differ from its location labels. So turn the setting off while the
-  // location labels change, and restore it at the end.
-  const isSuspended =
-    isStrict && (wanted === 'false' || changedReplication(runbook, 'location-labels') !== undefined);
-  if (isSuspended) setReplication(runbook, name, 'false', 'true', false);
+  const changesLevels = changedReplication(runbook, 'location-labels') !== undefined;
+  const isSuspended = isStrict && (wanted === 'false' || changesLevels);
+  if (isSuspended)
+    setReplication(runbook, name, 'false', 'true', false, changesLevels ? suspendingStep : setInPdStep);
   (followsRules(runbook.difference) ? placeByRules : placeBySettings)(runbook);
   addPostponedRestart(runbook);
   const meanwhile = `${isStrict && !isSuspended}`;
-  if (wanted !== meanwhile) setReplication(runbook, name, wanted, meanwhile, false);
+  if (wanted !== meanwhile)
+    setReplication(runbook, name, wanted, meanwhile, false, isSuspended ? resumingStep : setInPdStep);
 };
 
 /** Writes the steps while PD's settings decide the copies of the main data. */

@@ -21,7 +21,7 @@ import type { Statement } from '../../summary';
 import { commandForSameCluster, guessText, statementsOf, stepStatements } from '../parts';
 import { diskReason, roomReason } from './room';
 import { endedCause } from './survival';
-import { compareWaits, leaderReason, lossWait, queueReason } from './waits';
+import { compareWaits, leaderReason, lossWait, queueReason, throughputReason } from './waits';
 
 const messages = {
   writeFiles: tr('To get the proposal’s files, run this command again with --output DIR.'),
@@ -87,6 +87,10 @@ export function compareStatements(
     ...statementsOf(
       { id: 'ended-cause', topic: 'cause:ended', part: 'why', rank: 'main' },
       ended && message(messages.today, { sentence: asClause(ended) }),
+    ),
+    ...statementsOf(
+      { id: 'throughput', topic: 'cause:throughput', part: 'why', rank: 'main' },
+      throughputReason(result),
     ),
     ...statementsOf({ id: 'disks', topic: 'cause:disks', part: 'why', rank: 'main' }, diskReason(result)),
     ...statementsOf({ id: 'room', topic: 'cause:room', part: 'why', rank: 'main' }, roomReason(result)),

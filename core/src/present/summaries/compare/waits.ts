@@ -1,6 +1,7 @@
 /** Decides when a comparison speaks of the waits on the network. */
 
 import { formatIn, type Language, type Message, message, tr } from '../../../base/messages/message';
+import { paragraph } from '../../../base/messages/punctuation';
 import { printWait } from '../../../base/units/print';
 import { differsNoticeably } from '../../../model/network/waits';
 import type { ComparedOption, CompareResult } from '../../../model/results/proposal/compare-result';
@@ -14,6 +15,10 @@ const messages = {
   nearer: tr(
     'With this change, the leaders are nearer to the TiDB that the application uses. So its requests spend less time on the network.',
   ),
+  fewerServe: tr(
+    'The highest QPS falls, because only the TiKV with the leaders and the TiDB that the application uses then serve requests.',
+  ),
+  loadFits: tr('Today’s load still fits.'),
   queues: tr(
     'A write’s wait on the network falls from {before} to {time}, but busier servers delay it by more.',
   ),
@@ -59,6 +64,17 @@ export function leaderReason({ options }: CompareResult): Message | undefined {
   if (!today?.waits || !last?.waits || !last.edits?.every(movesLeaders)) return undefined;
   const isNearer = last.waits.readMs < today.waits.readMs && last.waits.writeMs < today.waits.writeMs;
   return isNearer && last.gains.some(({ what }) => what === 'latency') ? message(messages.nearer) : undefined;
+}
+
+/** Says why the last option serves fewer QPS, if it only moves the leaders. */
+export function throughputReason({ options }: CompareResult): Message | undefined {
+  const [before, last] = [options[0]?.mostQps, options.at(-1)];
+  if (!before || !last?.mostQps || !last.edits?.every(movesLeaders)) return undefined;
+  if (1 - last.mostQps / before < notableShare) return undefined;
+  return paragraph([
+    message(messages.fewerServe),
+    ...(last.outcome.status === 'ok' ? [message(messages.loadFits)] : []),
+  ]);
 }
 
 /** Says how long a write of the last option waits while a site is down, if today's cluster has no such figure. */

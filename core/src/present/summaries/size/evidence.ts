@@ -48,8 +48,9 @@ export function evidenceStatements(result: SizeResult, language: Language): Stat
   const isReset = (key: string) => chosenRemedy(result)?.changes.some((change) => change.key === key);
   // The amount of data is a reason only if the disks decide.
   const isOfDisks = outcome.decidedBy === 'disks' || steps.some(({ resource }) => resource === 'disk-space');
-  // The limit stands beside today's fill. Without a workload, the holdings explain it.
-  const showsLimit = isOfDisks && !result.holdings && storeDisks(result).share !== undefined;
+  // The limit stands beside today's fill, or beside the disk to buy. Without a workload, the holdings explain it.
+  const { share, usedBytes } = storeDisks(result);
+  const showsLimit = isOfDisks && !result.holdings && (share ?? usedBytes) !== undefined;
   return [
     ...(isOfDisks
       ? why('storage', 'data', true, storage?.sentence)

@@ -307,6 +307,8 @@ function statedFillCell(
 function cpuCell({ uses, needs, outcome }: QuickSizeResult, component: Component, language: Language): Cell {
   const cpu = uses.find((use) => use.component === component && use.resource === 'cpu');
   if (cpu === undefined) return '';
+  // The writes alone would make the nodes look idle.
+  if (cpu.countsOnlyWrites && cpu.month === null) return formatIn(language)(messages.notSized);
   const share = printShare(cpu.use, 'rough');
   const own = needs.find((need) => need.component === component);
   const [cores, guess] = [own?.each.cores, own?.short?.guess];
