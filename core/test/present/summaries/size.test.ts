@@ -80,7 +80,7 @@ describe('the first screen of size', () => {
     ['full disks', `workload: { sizeOnDisk: 5.5 TB, qps: 500 }\n${hardware}`, '', 'shortage | storage disk-limit arithmetic | option option'],
     ['a guessed CPU', `workload: { sizeOnDisk: 1 TB, qps: 12k }\n${hardware}`, '', 'guess shortage | arithmetic | measure-guess option option'],
     ['a large cache', `workload: { sizeOnDisk: 1 TB, qps: 500 }\n${hardware}`, cache, 'memory-full | memory-need | option'],
-    ['unknown disks', 'workload: { sizeOnDisk: 2 TB }', '', 'unknown | storage | state-disks'],
+    ['unknown disks', 'workload: { sizeOnDisk: 2 TB }', '', 'unknown | storage disk-limit | state-disks'],
     ['no workload', '', '', 'no-workload assumed-hardware | holding holding holding | state-workload'],
   ] as const)
     it(`has its reason, its Why and its actions for ${what}`, () => {
