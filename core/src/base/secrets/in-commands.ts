@@ -3,13 +3,12 @@
  * environment variable or HTTP header may be a secret. So their values are hidden unless the name is known as harmless.
  */
 
-import { isNearMatch } from '../findings/nearest';
 import { parseFile } from '../text/parse';
 import type { YamlNode } from '../text/tree/node';
 import { absolute } from '../text/tree/place';
-import { asMap, isMerge, resolve, textAt } from '../text/tree/walk';
+import { asMap, entries, isMerge, resolve, textAt } from '../text/tree/walk';
 import { holdsSecret, type Secret, secretsIn, wholeSpan } from './in-tree';
-import { isPublicValue } from './patterns/names';
+import { isPublicValue, isValueKey } from './patterns/names';
 
 /** Matches a dotted path below a list or map of variables or headers, and captures the part below it. */
 const variableOrHeader = /(?:^|\.)(?:envs?|spark_env|[\w-]*headers|proxy_?connect_?header)\.(.+)/i;
@@ -42,8 +41,10 @@ export function hiddenValuesIn(root: YamlNode | undefined, key = ''): Secret[] {
       const name = textAt(asMap(item), 'name');
       // The `name` and the `valueFrom` of a variable are public.
       const isVariable = name !== undefined && variableOrHeader.test(`${path.at(-1) ?? key}.${name}`);
-      const value = asMap(item)?.pairs.find((pair) => isNearMatch(pair.key.text, 'value'))?.value;
-      visit(isVariable ? value : item, [...path, name ?? `${index}`]);
+      const values = isVariable
+        ? entries(asMap(item)).flatMap((pair) => (isValueKey(pair.key.text) ? [pair.value] : []))
+        : [item];
+      for (const value of values) visit(value, [...path, name ?? `${index}`]);
     });
   };
   visit(root, []);

@@ -6,7 +6,6 @@
  */
 
 import { once, remembered, rememberedEach } from '../collections/remembered';
-import { isNearMatch } from '../findings/nearest';
 import { parseFile } from '../text/parse';
 import { parseTomlText } from '../text/toml/toml';
 import type { MapNode, Pair, ScalarNode, SequenceNode, YamlNode } from '../text/tree/node';
@@ -16,7 +15,7 @@ import { asMap, asScalar, isMerge, resolve, textAt } from '../text/tree/walk';
 import { secretsInComments } from './in-comments';
 import { secretsInBrokenToml } from './patterns/in-broken-toml';
 import { secretsInText } from './patterns/in-text';
-import { describesSecret, isPublicValue, isSecretName } from './patterns/names';
+import { describesSecret, isPublicValue, isSecretName, isValueKey } from './patterns/names';
 import { maskText, mergeSpans, replaceSpans, type SecretSpan } from './patterns/span';
 
 /** A scalar that is a secret or contains secrets. */
@@ -192,8 +191,8 @@ function secretsInMap(map: MapNode, name: string): readonly Secret[] {
 
 /** Returns the name that decides whether a pair's value is a secret. `mapName` is the key under which the map stands. */
 function effectiveKeyName({ key: { text } }: Pair, map: MapNode, mapName: string): string {
-  // An environment variable or a header is a map with a `name` and a `value`. A finding prints a misspelt key's line.
-  if (isNearMatch(text, 'value')) return textAt(map, 'name') ?? patchedKeyName(map) ?? text;
+  // An environment variable or a header is a map with a `name` and a `value`.
+  if (isValueKey(text)) return textAt(map, 'name') ?? patchedKeyName(map) ?? text;
   if ((text === 'data' || text === 'stringData') && textAt(map, 'kind') === 'Secret') return 'credentials';
   // The values in a map of `passwords` or `credentials` are secrets. That does not hold for maps with other secret
   // names, such as `secret` and `authorization`, which may also hold ordinary settings.

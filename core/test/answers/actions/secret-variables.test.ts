@@ -10,6 +10,7 @@ describe('the variables of secrets', () => {
     [{ env: [{ name: 'DSN', value: 'me:pw@(h:4000)/' }] }, { DB_ENV_DSN: 'me:pw@(h:4000)/' }],
     [{ dsn: 'me:pw@(h:4000)/' }, { DB_DSN_USER_AND_PASSWORD: 'me:pw' }],
     [{ env: [{ name: 'DB_PW', value: 'a' }] }, { DB_ENV_DB_PW: 'a' }],
+    [{ env: [{ name: 'DB_PW', valu: 'a' }] }, { DB_ENV_DB_PW: 'a' }],
     [{ env: [{ name: 'TZ', value: 'UTC' }], labels: { env: 'prod' } }, {}],
     [
       { envs: { REDISCLI_AUTH: 'a' }, token: 'b' },

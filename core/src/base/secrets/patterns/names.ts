@@ -87,3 +87,8 @@ function lettersMissing(word: string, text: string): number {
 export function isPublicValue(text: string): boolean {
   return /^(?:true|false|null|~|)$/i.test(text.trim()) || /^\$[({][A-Z][A-Z\d_]*[)}]$/.test(text);
 }
+
+/** Returns true for the key `value` of a variable or a header, also if it has one typo. */
+export function isValueKey(key: string): boolean {
+  return Math.abs(key.length - 'value'.length) <= 1 && editDistance(key.toLowerCase(), 'value', 1) <= 1;
+}
