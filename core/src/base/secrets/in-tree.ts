@@ -192,7 +192,8 @@ function secretsInMap(map: MapNode, name: string): readonly Secret[] {
 /** Returns the name that decides whether a pair's value is a secret. `mapName` is the key under which the map stands. */
 function effectiveKeyName({ key: { text } }: Pair, map: MapNode, mapName: string): string {
   // An environment variable or a header is a map with a `name` and a `value`.
-  if (isValueKey(text)) return textAt(map, 'name') ?? patchedKeyName(map) ?? text;
+  if (mapOfSecrets.test(mapName) ? text === 'value' : isValueKey(text))
+    return textAt(map, 'name') ?? patchedKeyName(map) ?? text;
   if ((text === 'data' || text === 'stringData') && textAt(map, 'kind') === 'Secret') return 'credentials';
   // The values in a map of `passwords` or `credentials` are secrets. That does not hold for maps with other secret
   // names, such as `secret` and `authorization`, which may also hold ordinary settings.

@@ -21,6 +21,7 @@ const rows: Readonly<Record<string, readonly string[]>> = {
     'url: s3://b/p?region=eu&secret-access-key=⟦a/b⟧&x=1',
     'dsn: ⟦user:a b⟧@tcp(db:4000)/',
     'env: [{ value: ⟦a⟧, name: TOKEN }, { name: TZ, value: UTC }]',
+    'credentials: { values: ⟦a⟧ }',
     ...['valu', 'vaule', 'Value', 'values'].map((key) => `env: [{ name: DB_PASSWORD, ${key}: ⟦a⟧ }]`),
     '[{ op: add, path: /spec/a/password, value: ⟦a⟧ }, { op: add, path: /spec/tikv/replicas, value: 3 }]',
     'patch: |\n  - { op: replace, path: /spec/tidb/env/0/value, value: ⟦a⟧ }',
