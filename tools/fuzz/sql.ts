@@ -148,6 +148,8 @@ const pieces =
 
 /** Nothing where a string or a comment is not closed, or in other quotes: what it takes with it is anybody's guess. */
 function respelled(text: string): string | undefined {
+  // Inside a comment that is code, these signs close it, and `pieces` would take them for the start of another.
+  if (/\/\*[TM]?!.*\*\/\*/s.test(text)) return undefined;
   const written: string[] = [];
   const all = [...text.matchAll(pieces)];
   const lastSemicolon = all.findLast(([piece]) => piece === ';' || piece === '；')?.index ?? -1;

@@ -64,10 +64,21 @@ function endOfTrivia(text: string, offset: number): number {
     matchLength(lineComment, text, offset) ||
     matchLength(executableCommentStart, text, offset);
   if (matchedLength > 0) return offset + matchedLength;
-  if (text.startsWith('*/', offset)) return offset + 2;
+  if (text.startsWith('*/', offset)) return isStarBeforeComment(text, offset) ? offset : offset + 2;
   if (!text.startsWith('/*', offset)) return offset;
   const end = text.indexOf('*/', offset + 2);
   return end < 0 ? text.length : end + 2;
+}
+
+/**
+ * Returns whether the star of a closing delimiter is a symbol, because its slash opens a comment. The delimiter wins
+ * only inside an executable comment. Source: `startWithStar` in TiDB's lexer.
+ */
+function isStarBeforeComment(text: string, offset: number): boolean {
+  if (text[offset + 2] !== '*') return false;
+  const opening = text.lastIndexOf('/*', offset);
+  const isExecutable = opening >= 0 && matchLength(executableCommentStart, text, opening) > 0;
+  return !isExecutable || text.indexOf('*/', opening + 2) < offset;
 }
 
 /** Returns the offset after the closing quote, or the end of the text. */

@@ -101,8 +101,20 @@ describe('formats/sql', () => {
     );
   });
 
+  for (const [text, tokens] of [
+    ["SELECT */* it's all */ FROM t", 'SELECT * FROM t'],
+    ['2*/*; */3', '2 * 3'],
+    ['*/*!40001 a */', '* a'],
+    ['SELECT /*!40001 SQL_NO_CACHE */* FROM t', 'SELECT SQL_NO_CACHE * FROM t'],
+    ['/*T![placement] a */ */* b */ c', 'a * c'],
+    ['/*!50100 a *//* b */ c', 'a c'],
+    ['/* a */* b', '* b'],
+  ] as const)
+    it(`tells a star from the end of a comment in ${text}`, () =>
+      assert.equal(Array.from(tokensOf(text), ({ from, to }) => text.slice(from, to)).join(' '), tokens));
+
   it('handles 500,000 repeats of a quote, comment or bracket', () => {
-    for (const text of ['"', '/* ', '`', "'\\", '(', 'a', '-', ' ']) {
+    for (const text of ['"', '/* ', '*/* ', '`', "'\\", '(', 'a', '-', ' ']) {
       const { isAboutCluster: isOurs } = readSql({
         path: 'a.sql',
         text: text.repeat(500_000),
