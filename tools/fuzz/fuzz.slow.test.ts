@@ -37,6 +37,9 @@ describe('the fuzzer', () => {
     '[a，<<:]',
     '{a: 1, b、<<: 2}',
     '%YAML 1.2',
+    '{e:1}',
+    '{d:>}',
+    'a: { zone: z1, host=h1 }',
     'a: &b {\nc: d}',
     'a: &b !!seq [\nc]',
     'a:\n  b: c "\n  d: [\n]\n  e: f"',
@@ -49,6 +52,11 @@ describe('the fuzzer', () => {
   it('finds nothing in an SQL comment that starts with an unusual space', () => {
     for (const space of '\u0085\u00a0\u3000')
       assert.equal(tryText(sql, `create placement policy--${space} R`), undefined);
+  });
+
+  it('finds nothing in an SQL comment that follows a star', () => {
+    for (const text of ['*/*CREATE PLACEMENT*/', '/*! */*CREATE PLACEMENT*/'])
+      assert.equal(tryText(sql, text), undefined);
   });
 
   it('finds nothing in an SQL list whose closing bracket is inside a string', () => {

@@ -191,6 +191,8 @@ export const yaml: Reader = {
       return differs(printAll(documents), deeper);
     }
     if (reference === undefined || hasKeyWithoutValue(lines)) return undefined;
+    // `{ zone:z1 }` is valid YAML, but we report its key without a value as a slip, and read on as if it were mended.
+    if (/"[\w./-]+(?::| *=).*"@\d+: ∅/.test(reference) && problems.some(isAboutJoinedKey)) return undefined;
     const error = problems.find(({ code }) => code === 'yaml/syntax');
     if (error !== undefined) return { ours: `refused: ${JSON.stringify(error.args)}`, reference };
     // What was read as something else, and said to be.
@@ -198,6 +200,10 @@ export const yaml: Reader = {
     return differs(printAll(documents, mark), reference);
   },
 };
+
+function isAboutJoinedKey({ args, repair }: SyntaxProblem): boolean {
+  return repair !== undefined && (args.reason === 'missing-space' || args.reason === 'equals');
+}
 
 /** A problem after which the text was read as if it were mended, or not at all. */
 function isReadOtherwise({ code, repair, args }: SyntaxProblem): boolean {
