@@ -33,6 +33,11 @@ describe('the swarm', () => {
     assert.deepEqual([found, counts.stuck], [undefined, 0]);
   });
 
+  it('counts a group as stuck if, without pre-votes, a voter that does not know the candidate outruns its term', () => {
+    const { counts, found } = playSeed(41_112_717);
+    assert.deepEqual([found, counts.stuck], [undefined, 1]);
+  });
+
   it('keeps the commit index that precedes or accompanies a second membership change in a crash', () => {
     for (const seed of [575_655, 40_777_600]) assert.equal(playSeed(seed).found, undefined);
   });

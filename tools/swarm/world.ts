@@ -278,7 +278,8 @@ export class World implements Surroundings {
    * Could anybody win? A leader that leaves the group when it applies its own removal may take the only whole log with
    * it, before the others know that they may do without its vote; and without the check of the quorum, a leader whom
    * nobody knows as a voter yet never learns of a later term; and without pre-votes, one that was removed and does not
-   * know it raises the term faster than a candidate follows (thesis 4.2.3). The reference has these holes, too.
+   * know it raises the term faster than a candidate follows (thesis 4.2.3). So does a voter that does not know the
+   * candidate as a voter yet: it never asks it, and ignores its older term. The reference has these holes, too.
    */
   private isElectable(node: RaftNode): boolean {
     const { promotable, configuration, log, leadership, term, settings } = node;
@@ -290,8 +291,7 @@ export class World implements Surroundings {
       ({ id, node: other }) =>
         other?.promotable === true &&
         other.term > term &&
-        !voters.includes(id) &&
-        !votersOutgoing.includes(id),
+        (![...voters, ...votersOutgoing].includes(id) || !other.configuration.electors.includes(node.id)),
     );
     return promotable && !outdated && !(disturbed && !settings.preVote) && decides(configuration, votes);
   }
