@@ -73,6 +73,10 @@ describe('a planned stop', () => {
     ['a store while the list of stores has pending peers in another zone', reporting('"pending_peer_count":7'), '10.0.2.11', 'unknown', 0, 1],
     ['a zone while another has too many replicas', unsettled, 'zone=z3', 'unknown', 0, 4],
     ['a zone while PD empties another', removing([9, 10, 11, 12]), '10.0.2.11,10.0.2.12', 'unknown', 0, 2],
+    // Each disk is half full. Three stores of z3 hold its data at 50 × 4/3 = 67 %, and two would need 100 %.
+    ['a zone while PD empties a store of another', removing([9]), '10.0.2.11,10.0.2.12', 'ok', 0, 1],
+    ['a zone while PD empties stores of another that lacks the room', removing([9, 10]), '10.0.2.11,10.0.2.12', 'unknown', 0, 2],
+    ['the same with isolation by zone', removing([9, 10], { 'replication.isolation-level': 'zone' }), '10.0.2.11,10.0.2.12', 'ok', 0, 1],
     ['the zone of the busy store', reporting('"is_busy":true'), 'zone=z1', 'ok', 0, 1],
     ['the zone of the store that lags', lagging('pending'), 'zone=z2', 'ok', 0, 1],
     ['a zone that has all replicas of a tenth of the data', pinned, 'zone=z3', 'failed', 0.1, 4],

@@ -23,7 +23,7 @@ import { nodesLost } from '../damage';
 import { chancesInAnyZones, rangeInAnyZones, storesInGuessedZones } from '../guessed-zones';
 import type { SurvivalModel } from '../model';
 import { syncTestOf } from './synchrony';
-import { isUnsettled, lastLeavingOf } from './unsettled';
+import { crowdingRemovalsOf, isUnsettled } from './unsettled';
 
 const caughtUp = tr(
   'the replicas on {names} are up to date, although PD lists pending peers or a busy store there',
@@ -65,7 +65,7 @@ function removalProviso(models: Models, { stores }: FailureDomain): Message | un
     const isTarget = (store: number) =>
       !model.leaving.has(store) && model.ruleParts.some(({ members, votes }) => votes && members.has(store));
     const off = [...new Set([...model.down, ...stores])];
-    return stores.some(isTarget) && off.length > spareMembers(model.placed) ? lastLeavingOf(model) : [];
+    return stores.some(isTarget) && off.length > spareMembers(model.placed) ? crowdingRemovalsOf(model) : [];
   });
   const names = [...new Set(sources)].flatMap((store) => models[0].byRole.stores[store]?.id ?? []);
   return names.length > 0 ? message(notMoved, { names: abbreviatedList(names, 3) }) : undefined;

@@ -3,6 +3,7 @@
 import { groupBy } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
+import { roomAfter } from '../../../model/capacity/room-after';
 import { failedCopyBounds, type RulePart } from '../copies/rule-parts';
 import type { SurvivalModel } from '../model';
 
@@ -32,16 +33,21 @@ export const isUnsettled = remembered(
 );
 
 /**
- * Returns the stores that are being removed as the last of their zone, if the other zones then get more replicas of some
- * Regions than they have now. An isolation level of zones forbids that.
+ * Returns the stores that are being removed, if a zone then gets more replicas of some Regions than it has now. That
+ * happens if they are the last of their zone, or if the disks of a zone fill up. An isolation level of zones forbids it.
  */
-export const lastLeavingOf = remembered(({ ruleParts, leaving, down }: SurvivalModel): number[] =>
-  ruleParts.flatMap((part) => {
-    const { locations, rule, votes, placed } = part;
+export const crowdingRemovalsOf = remembered((model: SurvivalModel): number[] => {
+  const { ruleParts, leaving, down } = model;
+  return ruleParts.flatMap((part) => {
+    const { locations, members, rule, votes, placed } = part;
     if (leaving.size === 0 || !votes || rule.isolationLevel === locations.levels[0]) return [];
+    // The room counts the stores that are out of service without being asked.
+    const room = roomAfter(model, new Set(), 'tikv');
+    if (room?.overflow !== undefined || room?.state === 'short')
+      return [...leaving].filter((store) => members.has(store));
     const zones = storesByZone(part);
     const ending = zones.filter((stores) => stores.every((store) => leaving.has(store) || down.has(store)));
     const crowds = Math.ceil(placed / (zones.length - ending.length)) > Math.ceil(placed / zones.length);
     return crowds ? ending.flat().filter((store) => leaving.has(store)) : [];
-  }),
-);
+  });
+});
