@@ -76,6 +76,14 @@ const nearLimit: Drawn = {
   more: 1.05,
 };
 
+const machinesOf = ({ storesPerMachine }: Drawn, { tikv, tidb }: ReturnType<typeof countsOf>) =>
+  tikv / storesPerMachine + tidb;
+
+/** Returns true if two zones may lack the room for all three replicas. Each takes 0.45 of the data, on disks of 1 TB. */
+function mayRebuildFewer({ level, isIsolated, dataGb }: Drawn, stores: number): boolean {
+  return level === 'zone' && !isIsolated && 3 * 0.45 * dataGb > 0.7 * 1000 * ((2 / 3) * stores);
+}
+
 function holds(law: (drawn: Drawn) => void, usualRuns: number) {
   return function (this: Mocha.Context) {
     this.timeout(0);
@@ -98,7 +106,7 @@ function assertTight(drawn: Drawn): void {
 
 describe('a count', () => {
   // TiDB's temporary files grow with the data. A store on the same disk then gets fewer copies, and leaves TiDB more CPU.
-  it('can fall with more data only if TiDB shares a disk with a store', () => {
+  it('can fall with more data if TiDB shares a disk with a store', () => {
     const drawn = {
       tikv: [2, 3, 1],
       tidb: [1, 1, 1],
@@ -116,6 +124,15 @@ describe('a count', () => {
     const savedTidb = (sharesDisks: boolean) =>
       countsOf(drawn, sharesDisks).tidb - countsOf({ ...drawn, dataGb: 1700 }, sharesDisks).tidb;
     assert.deepEqual([savedTidb(true), savedTidb(false)], [1, 0]);
+  });
+
+  // Without an isolation level, PD rebuilds a lost zone's replicas in the others. Those that find no room take no writes.
+  it('can fall with more data if fewer replicas of a lost zone can be rebuilt', () => {
+    const drawn = { ...nearLimit, isShared: true, dataGb: 4255, qps: 77_993 };
+    const savesMachines = (isIsolated: boolean) =>
+      machinesOf(drawn, countsOf({ ...drawn, isIsolated, dataGb: 6000 })) <
+      machinesOf(drawn, countsOf({ ...drawn, isIsolated }));
+    assert.deepEqual([savesMachines(false), savesMachines(true)], [true, false]);
   });
 
   // Today's disks are just within their limit. A fifth store would start repairs that do not fit, but it is no order.
@@ -145,17 +162,14 @@ describe('a count', () => {
     'never falls with more load if the stores have their own disks, and data orders no TiDB',
     holds((drawn) => {
       const counts = countsOf(drawn);
-      const withData = countsOf({ ...drawn, dataGb: drawn.dataGb * drawn.more });
+      const moreData = { ...drawn, dataGb: drawn.dataGb * drawn.more };
+      const withData = countsOf(moreData);
       const withQueries = countsOf({ ...drawn, qps: drawn.qps * drawn.more });
+      if (!drawn.isShared) assert.equal(withData.tidb, counts.tidb);
       // On shared machines, a new node of one component also relieves the other, so only their sum is certain to grow.
-      if (drawn.isShared) {
-        const machinesOf = ({ tikv, tidb }: typeof counts) => tikv / drawn.storesPerMachine + tidb;
-        return assert.ok(Math.min(machinesOf(withData), machinesOf(withQueries)) >= machinesOf(counts));
-      }
-      assert.equal(withData.tidb, counts.tidb);
-      assert.ok(
-        withData.tikv >= counts.tikv && withQueries.tikv >= counts.tikv && withQueries.tidb >= counts.tidb,
-      );
+      for (const more of mayRebuildFewer(moreData, withData.tikv) ? [withQueries] : [withData, withQueries])
+        if (drawn.isShared) assert.ok(machinesOf(drawn, more) >= machinesOf(drawn, counts));
+        else assert.ok(more.tikv >= counts.tikv && more.tidb >= counts.tidb);
     }, 4),
   );
 
