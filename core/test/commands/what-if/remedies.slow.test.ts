@@ -76,6 +76,10 @@ function asked(files: readonly InputFile[]) {
   return { ...opened.result, described, conditions, shortages, price: monthlyPrice(described) ?? Number.NaN };
 }
 
+/** Such an order has the mark `unknown`, so `shortages` leaves it out. */
+const hasGuessedOrder = ({ described }: ReturnType<typeof asked>) =>
+  ordersOf(described).some(({ short }) => short?.guess !== undefined);
+
 /** Returns the order with one machine less: for TiKV in each zone, because its zones grow together. */
 function oneStepLess(order: Order): Order {
   const add = [
@@ -169,10 +173,15 @@ function assertAdviceWorks(files: readonly InputFile[]): void {
   // No purchase helps where the placement of the copies misses the objective.
   else if (noRemedy.includes('objective is missed'))
     assert.deepEqual([before, askedWith(orders)].map(quorums), ['failed', 'failed']);
-  else assert.equal(remedies.length > 0, before.shortages.length > 0, 'a shortage has a remedy');
+  else
+    assert.equal(
+      remedies.length > 0,
+      before.shortages.length > 0 || hasGuessedOrder(before),
+      'a shortage has a remedy',
+    );
   for (const { remedy, proposal } of remedies) {
     const after = asked(proposal.files);
-    assert.deepEqual(after.shortages, [], remedy.title);
+    assert.deepEqual([after.shortages, hasGuessedOrder(after)], [[], false], remedy.title);
     // While nodes are missing, `machines` does not report that a policy's tables have no size.
     const worse = after.conditions.filter(
       ({ what, status }) =>
@@ -202,6 +211,11 @@ describe('following the advice of size gives a ✓', () => {
   it('with estimated loads', () => {
     fc.assert(fc.property(estimated, assertAdviceWorks), { ...runs(10, 2), endOnFailure: true });
   }).timeout(0);
+
+  it('where only a guessed load makes TiDB short', () => {
+    const plan = 'workload: { data: 200 GB, qps: 21k, growth: 20 % }\nobjectives: { survive: zone }';
+    assertAdviceWorks(filesOfShape({ tikv: [4, 4, 4], racks: 2, isShared: true, isIsolated: true }, plan));
+  });
 
   it('where a learner would take the only store of its zone', () => {
     const cpu = { tidb: 0.2, tikv: 0.5 };
