@@ -73,7 +73,12 @@ async function opened(texts: Texts) {
     });
     return plain({ lenses, clusters, verdict: await hovers(/^server_configs/)() });
   };
-  return { client, uri, unasked, hovers: hovers(/_servers:|- host: 10\.[15]\.0/) };
+  // A hover shows the findings that are known by then, and a pull waits for those of the slow rules.
+  const asked = async () => [
+    plain((await client.pull(uri)).items),
+    await hovers(/_servers:|- host: 10\.[15]\.0/)(),
+  ];
+  return { client, uri, unasked, asked };
 }
 
 const newValues = [
@@ -98,9 +103,9 @@ describe('the answers after a host label is retyped', () => {
             const [from, to] = [lines[line]?.indexOf('host: ') ?? 0, (lines[line]?.length ?? 0) - 2];
             const range = { start: { line, character: from }, end: { line, character: to } };
             warm.client.edit(warm.uri, range, `host: ${value}`);
-            const answers = [await warm.unasked(), await warm.hovers()];
+            const answers = [await warm.unasked(), await warm.asked()];
             const cold = await opened({ ...texts, 'topology.yaml': warm.client.text(warm.uri) });
-            assert.deepEqual(answers, [await cold.unasked(), await cold.hovers()]);
+            assert.deepEqual(answers, [await cold.unasked(), await cold.asked()]);
             await cold.client.stop();
           }
           await warm.client.stop();
