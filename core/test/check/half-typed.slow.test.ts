@@ -169,6 +169,13 @@ describe('a half-typed line', () => {
     }
   });
 
+  it('keeps the findings of later items if it is an unknown key without a value', () => {
+    const text = samples.find((one) => one.includes('10.4.1.11')) ?? assert.fail();
+    const lines = text.split('\n');
+    for (const index of lines.flatMap((line, at) => (line === '    prot: 1' ? at : [])).slice(0, 6))
+      assert.deepEqual(findings(lines.with(index, '    prot:').join('\n')), findings(text), `line ${index}`);
+  });
+
   it('keeps the findings of later items if it is the first item of a list', () => {
     const text =
       'pd_servers:\n  - host: 10.0.0.9\ntikv_servers:\n  - host: 10.0.0.1\n    port: 1\n  - host: 10.0.0.2\n    prot: 2\n';

@@ -22,6 +22,8 @@ export interface Correction {
     readonly joinsOthers: boolean;
     /** True if the key has lines below it. */
     readonly isNested: boolean;
+    /** The line of the new parent, or undefined at the top level. */
+    readonly parent: Line | undefined;
   };
 }
 
@@ -220,6 +222,7 @@ function shift(
         : [];
     }),
     shift: {
+      parent,
       joinsOthers: isInItem || nearest !== lines[index - 1],
       isNested: !isItem(line) && /: *(?:#.*)?$/.test(line.text),
     },

@@ -80,6 +80,8 @@ interface Tried {
 
 const isRefusal = ({ code, severity }: Finding) => severity === 'error' && refusedCodes.test(code);
 
+const isUnknownKey = ({ finding }: Seen) => /\/(?:unknown-|config-dropped)/.test(finding.code);
+
 const symptomsOf = ({ seen }: Trial) => seen.filter(({ finding }) => isSymptom(finding));
 
 /** Returns the findings of `trial` that `other` lacks. */
@@ -103,7 +105,7 @@ function slipsIn(file: AnalysedFile, workspace: Workspace, today: string | undef
     const corrections = correctionsNear(block, lines, index);
     const candidates = inOrder(finding, ownFixOf(finding, state), corrections).slice(0, trialsLeft);
     trialsLeft -= Math.max(1, candidates.length);
-    const best = bestOf(candidates, key, state, tryMore);
+    const best = bestOf(candidates, key, state, original, tryMore);
     if (best === undefined) continue;
     const explained = missingIn(best.after, original).flatMap((one) =>
       state.keys.has(one.key) ? one.finding : [],
@@ -156,6 +158,7 @@ function bestOf(
   candidates: readonly Candidate[],
   key: string,
   state: Trial,
+  original: Trial,
   tryMore: Trials['tryEdits'],
 ): Tried | undefined {
   const rank = (a: Trial, b: Trial) =>
@@ -170,12 +173,24 @@ function bestOf(
       key.startsWith('yaml/')
         ? isSymptom(finding) && finding.severity === 'error'
         : isSymptom(finding) || isRefusal(finding);
-    if (added.some(counts) || hides({ candidate, after }, state, tryMore)) continue;
-    best = { candidate, after };
+    const tried = { candidate, after };
+    if (added.some(counts) || hasUnknownParent(tried, original) || hides(tried, state, tryMore)) continue;
+    best = tried;
     const isClean = symptomsOf(after).length === 0 && added.length === 0;
     if ('own' in candidate ? after.seen.length === 0 : isClean) break;
   }
   return best;
+}
+
+/** Returns true if a shift puts its lines below a key that stays unknown. Nothing is checked there. */
+function hasUnknownParent({ candidate, after }: Tried, original: Trial): boolean {
+  if ('own' in candidate || candidate.shift?.parent === undefined) return false;
+  const { from, indent, text } = candidate.shift.parent;
+  const isOnParent = ({ at }: Finding) =>
+    at.block.path === candidate.at.block.path &&
+    absolute(at).from >= from &&
+    absolute(at).from < from + indent + text.length;
+  return original.seen.some((one) => isUnknownKey(one) && after.keys.has(one.key) && isOnParent(one.finding));
 }
 
 /**
@@ -185,7 +200,6 @@ function bestOf(
 function hides({ candidate, after }: Tried, state: Trial, tryMore: Trials['tryEdits']): boolean {
   if ('own' in candidate || candidate.shift === undefined) return false;
   const { at, edits, shift } = candidate;
-  const isUnknownKey = ({ finding }: Seen) => /\/(?:unknown-|config-dropped)/.test(finding.code);
   // One line below a key without a value is shown by the layout.
   const isShown = !shift.joinsOthers && edits.length === 1;
   if (!shift.isNested && (isShown || !missingIn(after, state).every(isUnknownKey))) return false;
