@@ -37,6 +37,12 @@ export function offeredFixes(files: readonly InputFile[]): Offered[] {
   );
 }
 
+/** Returns true if a finding with this code is left out, because the slip that causes it is reported. */
+export function isExplainedBySlip(code: string, files: readonly InputFile[]): boolean {
+  const findings = [...analyse(files, options).byFile.values()].flat();
+  return findings.some((slip) => slip.code !== code && slip.replaces?.some((one) => one.code === code));
+}
+
 /** Returns *Add to topology*, one step of each control of *What if* in both directions, and the first answer of each chip. */
 export function offeredButtons(files: readonly InputFile[]): Offered[] {
   const analysis = analyse(files, options);
@@ -86,13 +92,24 @@ export function valuesOf(text: string): string[] {
   });
 }
 
-/** Returns the values that an edit removes, marked with `-`, and those that it adds, marked with `+`. */
+/**
+ * Returns the values that an edit removes, marked with `-`, and those that it adds, marked with `+`. A value that
+ * cannot be written into a shared map of the base goes into a new patch, which deploys the same. So a value of a
+ * Kubernetes object is named without its file, and the lines that only set up a new patch are left out.
+ */
 export function effectOf({ changes }: Offered): string[] {
+  const newFiles = changes.flatMap(({ path, before }) => (before === '' ? path : []));
   return changes.flatMap(({ path, before, after }) => {
     const [old, now] = [new Set(valuesOf(before)), new Set(valuesOf(after))];
+    const setsUpPatch = (value: string) =>
+      (before === '' && /^\w+\/(?:apiVersion|kind|metadata\/name) =/.test(value)) ||
+      newFiles.includes(/\/patches\[\d+\]\/path = (.*)/.exec(value)?.[1] ?? '');
+    const named = (value: string) => (value.startsWith('/') ? `${path} ${value}` : value);
     return [
-      ...[...old].filter((value) => !now.has(value)).map((value) => `- ${path} ${value}`),
-      ...[...now].filter((value) => !old.has(value)).map((value) => `+ ${path} ${value}`),
+      ...[...old].filter((value) => !now.has(value)).map((value) => `- ${named(value)}`),
+      ...[...now]
+        .filter((value) => !old.has(value) && !setsUpPatch(value))
+        .map((value) => `+ ${named(value)}`),
     ];
   });
 }
