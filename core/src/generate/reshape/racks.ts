@@ -38,9 +38,14 @@ export function racks(proposal: Proposal, count: number): Result<Proposal> {
   const groups = groupBy(located, (nodes) =>
     JSON.stringify([locationOf(nodes[0], levels), mainRoleOf(nodes)]).toLowerCase(),
   );
+  const statedRackOf = (address: string) =>
+    proposal.plan?.hosts.get(address)?.labels.find(({ key }) => key.toLowerCase() === 'rack')?.value;
   const rackByMachine = new Map(
     [...groups.values()].flatMap((machines) =>
-      machines.map(([{ machine }], index) => [machine, `rack${(index % count) + 1}`] as const),
+      machines.map(
+        ([{ machine, machineName }], index) =>
+          [machine, statedRackOf(machineName) ?? `rack${(index % count) + 1}`] as const,
+      ),
     ),
   );
   return inTurn(

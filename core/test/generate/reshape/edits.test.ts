@@ -75,6 +75,11 @@ describe('edits of a topology', () => {
       'rack1:6 rack2:3',
     ));
 
+  it('leave a machine in the rack that the plan file gives it', () => {
+    const placed = edited(filesOf({ ...threeZones, tikv: [3], levels: [] }), 'place machine=10.0.1.1 rack=a');
+    assert.equal(spread(edited(placed, 'racks 2'), 'tikv', 'rack'), 'a:1 rack1:1 rack2:1');
+  });
+
   it('give two cities five copies and five PD as 2 + 2 + 1, and no leaders in the far city', () => {
     const after = edited(today, 'layout two-cities');
     assert.match(replication(after), /^5 by region\/zone\/host/);
