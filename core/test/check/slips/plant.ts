@@ -140,6 +140,17 @@ export function meaningOf(text: string): string | undefined {
   );
 }
 
+/** Returns a text's values by their paths. TiUP takes `a.b: 1` and `a: { b: 1 }` for the same setting. */
+function dottedValuesOf(text: string): string {
+  const flat = (value: unknown, path: string): string[] =>
+    typeof value === 'object' && value !== null && Object.keys(value).length > 0
+      ? Object.entries(value).flatMap(([key, inner]) => flat(inner, `${path}.${key}`))
+      : [`${path}: ${JSON.stringify(value)}`];
+  return flat(JSON.parse(meaningOf(text) ?? 'null'), '')
+    .sort()
+    .join('\n');
+}
+
 /** Returns the warnings and errors of all files. */
 export function findingsOf(files: Files) {
   const checked = check(Object.entries(files).map(([path, text]) => ({ path, text })));
@@ -175,16 +186,28 @@ export function outcomeOf(healthy: Files, path: string, slip: Slip, known: reado
   // A fix may move lines, so the findings after it are only counted.
   const looksHealthy = (files: Files) => findingsOf(files).length <= known.length;
   const files = { ...healthy, [path]: slip.text };
-  const isRestored = (edited: Files) =>
+  const isRestored = (edited: Files, read = meaningOf) =>
     Object.keys(edited).every(
-      (name) =>
-        edited[name] === healthy[name] || meaningOf(edited[name] ?? '') === meaningOf(healthy[name] ?? ''),
+      (name) => edited[name] === healthy[name] || read(edited[name] ?? '') === read(healthy[name] ?? ''),
     );
+  const isEquivalent = (fix: Found['fixes'][number]) => {
+    const edited = fixed(files, fix);
+    // If two spellings of a value occur once each, nothing shows which is the right one.
+    const [, from, to] = /^Change (\S+) to (\S+)$/.exec(fix.title) ?? [];
+    const isTie =
+      from !== undefined && to !== undefined && [from, to].every((one) => slip.text.split(one).length === 2);
+    return isRestored(
+      isTie ? { ...edited, [path]: (edited[path] ?? '').replaceAll(to, from) } : edited,
+      dottedValuesOf,
+    );
+  };
   const findings = findingsOf(files).filter((one) => !isKnown(one));
   const mark = findings.find((one) => one.path === path && one.range.start.line === slip.line);
   const hidingFix = findings
     .flatMap(({ fixes }) => fixes.slice(0, 1))
-    .find((fix) => !isRestored(fixed(files, fix)) && looksHealthy(fixed(files, fix)))?.title;
+    .find(
+      (fix) => !isRestored(fixed(files, fix)) && !isEquivalent(fix) && looksHealthy(fixed(files, fix)),
+    )?.title;
   const [fix] = mark?.fixes ?? [];
   if (fix) return { result: isRestored(fixed(files, fix)) ? 'mended' : 'other fix', hidingFix, findings };
   return {
