@@ -1,4 +1,5 @@
 const { availableParallelism } = require('node:os');
+const { allTag, isLanding } = require('./tools/mocha/tiers.cjs');
 const { v8Flags } = require('./tools/v8-flags.cjs');
 
 const flags = process.env.TESTS_ARE_SLOW ? v8Flags.slowTests : v8Flags.tool;
@@ -13,6 +14,7 @@ module.exports = {
     (process.env.TESTS_FOLDER ? 900_000 : 60_000) *
     Math.max(1, 5 * (Number(process.env.PROPERTY_FACTOR) || 0)),
   'node-option': flags.map((flag) => flag.slice('--'.length)),
+  ...(isLanding && { fgrep: allTag, invert: true }),
   parallel: true,
   jobs: Math.max(2, availableParallelism()),
 };

@@ -1,31 +1,39 @@
-// Lets mocha load each test file from the bundle that `main.mjs` has made, and notes the CPU time of the file.
+// Lets mocha load each test file from the bundle that `main.mjs` has made, and notes the CPU time of the file and of its long tests.
 const { appendFileSync, existsSync, readFileSync } = require('node:fs');
 const { join, relative } = require('node:path');
 
 const folder = process.env.TESTS_FOLDER;
-let [file, startSeconds] = ['', 0];
+const longTestSeconds = 0.5;
+let [file, startSeconds, testStartSeconds] = ['', 0, 0];
 
 require.extensions['.ts'] = (_, path) => {
   process.setSourceMapsEnabled(true);
   const tests = require(join(folder, 'tests.cjs'));
   [file, startSeconds] = [relative('.', path), cpuSeconds()];
+  testStartSeconds = startSeconds;
   tests[path]();
 };
 
 exports.mochaHooks = {
-  // The reporter runs in another process, which does not get the cause of an error.
   afterEach() {
     const test = this.currentTest;
-    if (test?.err?.cause)
+    // The reporter runs in another process, which does not get the cause of an error.
+    if (test.err?.cause)
       console.error(`\nThe cause of the failure of ${test.fullTitle()}:\n${test.err.cause}`);
+    // A test's time includes that of the hooks before it.
+    const seconds = cpuSeconds() - testStartSeconds;
+    testStartSeconds += seconds;
+    if (seconds > longTestSeconds)
+      note('long-tests', seconds, `${file}: ${test.fullTitle().replaceAll('\n', ' ')}`);
   },
   afterAll() {
-    appendFileSync(
-      join(folder, 'times'),
-      `${(cpuSeconds() - startSeconds).toFixed(1).padStart(7)} s of CPU  ${file}\n`,
-    );
+    note('times', cpuSeconds() - startSeconds, file);
   },
 };
+
+function note(list, seconds, name) {
+  appendFileSync(join(folder, list), `${seconds.toFixed(1).padStart(7)} s of CPU  ${name}\n`);
+}
 
 /** Returns the CPU time of this process. On Linux, it includes that of the child processes that have ended. */
 function cpuSeconds() {

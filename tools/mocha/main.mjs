@@ -1,7 +1,7 @@
 // node tools/mocha/main.mjs [--slow | --all] [--times] [PATH…]
 // Runs tests from one bundle: loading the core module by module costs seconds in every process, and slows the engines.
-// It runs the quick tests, with `--slow` the slow ones, and with `--all` both.
-// `--times` lists the CPU time of each file, the longest first.
+// It runs the quick tests of a landing, and with `--slow` the slow ones. `TESTS_TIER=all` adds those that a landing leaves out.
+// `--all` runs every test. `--times` lists the CPU time of each file and of each test above half a second, the longest first.
 import { spawnSync } from 'node:child_process';
 import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -26,11 +26,12 @@ const files = testFiles(paths.length > 0 ? paths : roots, isWanted).sort(
 mkdirSync('out', { recursive: true });
 const folder = resolve(mkdtempSync('out/tests-'));
 try {
-  writeFileSync(join(folder, 'times'), '');
+  for (const name of ['times', 'long-tests']) writeFileSync(join(folder, name), '');
   await bundle(files, join(folder, 'tests.cjs'));
   const env = {
     ...process.env,
     TESTS_FOLDER: folder,
+    TESTS_TIER: flags.all || process.env.PROPERTY_FACTOR ? 'all' : (process.env.TESTS_TIER ?? 'landing'),
     TESTS_ARE_SLOW: files.some(isSlow) ? '1' : undefined,
     // Node reads these certificates at each start, which then takes twice as long. No test needs them.
     NODE_EXTRA_CA_CERTS: undefined,
@@ -38,7 +39,8 @@ try {
   const args = ['node_modules/mocha/bin/mocha.js', '--reporter', 'tools/mocha/reporter.cjs', ...files];
   process.exitCode = spawnSync(process.execPath, args, { env, stdio: 'inherit' }).status ?? 1;
   const times = readFileSync(join(folder, 'times'), 'utf8');
-  if (flags.times) console.log(longestFirst(times));
+  const longTests = readFileSync(join(folder, 'long-tests'), 'utf8');
+  if (flags.times) console.log(`${longestFirst(times)}\n\n${longestFirst(longTests)}`);
   // `.ci/run` collects the times of all its phases in this file.
   if (process.env.TEST_TIMES) appendFileSync(process.env.TEST_TIMES, times);
 } finally {

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { runs } from './runs';
+import { examplesSuffice, runs } from './runs';
 
 describe('the inputs of a property', () => {
   /** Examples are negative, and drawn inputs are not. */
@@ -24,6 +24,29 @@ describe('the inputs of a property', () => {
       );
       assert.equal(kindsOf(seen), expected + expected);
     });
+
+  for (const [examples, expected] of [
+    [0, 'd'],
+    [1, 'e'],
+    [3, 'eee'],
+  ] as const)
+    it(`are ${expected} at a landing, if it is costly and has ${examples} examples`, async () => {
+      const seen: number[] = [];
+      const note = (value: number) => void seen.push(value);
+      const options = { numRuns: 1, plugins: [examplesSuffice], examples: examplesOf(examples) };
+      fc.assert(fc.property(fc.nat(), note), options);
+      await fc.assert(
+        fc.asyncProperty(fc.nat(), async (value) => note(value)),
+        options,
+      );
+      assert.equal(kindsOf(seen), expected + expected);
+    });
+
+  it('fail a costly property at a landing if its last example breaks the law', () => {
+    const options = { numRuns: 1, plugins: [examplesSuffice], examples: examplesOf(2) };
+    const law = fc.property(fc.nat(), (value) => value !== -2);
+    assert.throws(() => fc.assert(law, options), /Counterexample: \[-2\]/);
+  });
 
   it('are at least two, whatever the count says', () => {
     for (const { numRuns } of [runs(1), runs(4), runs(40, 1), runs(40, 0)]) assert.ok(numRuns >= 2);

@@ -1,5 +1,6 @@
 /** Decides how many random inputs a property draws, and makes sure that it draws them. */
 import * as fc from 'fast-check';
+import { isLanding } from './tiers.cjs';
 
 /** `PROPERTY_FACTOR=1` lets each property draw its whole count of inputs, as `.ci/run --deep` does, and 5 five times as many. */
 const factor = Number(process.env.PROPERTY_FACTOR);
@@ -11,6 +12,32 @@ const fewestInputs = 2;
 export function runs(count: number, usualCount = count / 10): { readonly numRuns: number } {
   return { numRuns: Math.max(fewestInputs, Math.round(factor > 0 ? count * factor : usualCount)) };
 }
+
+/**
+ * Works like `runs`, for a property whose inputs are too costly for a landing. There it checks only its `examples`, or
+ * one drawn input if it has none.
+ */
+export function costlyRuns(
+  count: number,
+  usualCount?: number,
+): { readonly numRuns: number; readonly plugins?: fc.Plugin<unknown>[] } {
+  return isLanding ? { numRuns: 1, plugins: [examplesSuffice] } : runs(count, usualCount);
+}
+
+/** Lets the drawn inputs pass unchecked if the property has examples. fast-check runs no example if it may draw nothing. */
+export const examplesSuffice: fc.Plugin<unknown> = () => {
+  let [hasDrawn, hasExample] = [false, false];
+  return {
+    decorateGenerate: (generate) => (random, runId) => {
+      hasDrawn = true;
+      return generate(random, runId);
+    },
+    decorateRun: (run) => (value) => {
+      hasExample ||= !hasDrawn;
+      return hasDrawn && hasExample ? null : run(value);
+    },
+  };
+};
 
 type Outcome = fc.PreconditionFailure | fc.PropertyFailure | null;
 
@@ -49,7 +76,7 @@ export const drawsAfterExamples: fc.Plugin<unknown> = () => {
       if (failed || runConfiguration.path) return;
       if (rejected.length > 0)
         throw new Error(`A precondition rejects the example ${rejected.join(' and ')}.`);
-      if (numRuns < fewestInputs)
+      if (numRuns < fewestInputs && !runConfiguration.plugins?.includes(examplesSuffice))
         throw new Error(`A property must draw at least ${fewestInputs} inputs. Take its count from runs().`);
     },
   };

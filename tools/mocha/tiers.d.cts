@@ -1,0 +1,2 @@
+export const allTag: string;
+export const isLanding: boolean;
