@@ -23,7 +23,14 @@ export interface TestClock {
   readonly today?: () => string;
   /** Gives the delay that a timer really gets, or undefined if it must never fire. */
   readonly delayOf?: (delayMs: number) => number | undefined;
+  /** Tells the time and runs the timers, by default as the machine does. */
+  readonly time?: Pick<Host, 'after' | 'nowMs'>;
 }
+
+const realTime: Pick<Host, 'after' | 'nowMs'> = {
+  after: (delayMs, task) => void setTimeout(task, delayMs).unref(),
+  nowMs: nodeHost.nowMs,
+};
 
 /**
  * The server's timers of a second or more give up on something, such as a read or its worker. They would fire only on a
@@ -35,6 +42,7 @@ const withoutGivingUp = (delayMs: number) => (delayMs < 1000 ? delayMs : undefin
 export function serverHere({
   today = () => testDay,
   delayOf = withoutGivingUp,
+  time: { after, nowMs } = realTime,
   lacksDisk,
 }: TestClock & { readonly lacksDisk?: boolean }): RunningServer {
   const [input, output] = [new PassThrough(), new PassThrough()];
@@ -50,10 +58,11 @@ export function serverHere({
     ...services,
     ...(!lacksDisk && readFile && listFolder && { readFile, listFolder }),
     today,
+    nowMs,
     defer: (task) => services.defer(whileAlive(task)),
     after: (wantedMs, task) => {
       const delayMs = delayOf(wantedMs);
-      if (delayMs !== undefined) setTimeout(whileAlive(task), delayMs).unref();
+      if (delayMs !== undefined) after(delayMs, whileAlive(task));
     },
     watchFolder: (uri, onChanged) => {
       const stop = services.watchFolder?.(uri, onChanged);
@@ -61,7 +70,7 @@ export function serverHere({
       return stop;
     },
     startThread: (onMessage) => {
-      const program = new WorkerProgram({ defer: setImmediate, nowMs: services.nowMs }, (message) =>
+      const program = new WorkerProgram({ defer: setImmediate, nowMs }, (message) =>
         insideWorker.run(false, soon, onMessage.bind(undefined, structuredClone(message))),
       );
       const ids = new Set<number>();
