@@ -29,10 +29,6 @@ export class SteppedTime {
 
 /** Waits until no other task is queued for a turn of the event loop. That suffices for code that reads no real files. */
 async function untilIdle(): Promise<void> {
-  // The task of this loop is listed too, and what a turn queues may show only in the next one.
-  for (let idleTurns = 0; idleTurns < 3; ) {
-    await nextTurn();
-    const queued = process.getActiveResourcesInfo().filter((kind) => kind === 'Immediate');
-    idleTurns = queued.length > 1 ? 0 : idleTurns + 1;
-  }
+  do await nextTurn();
+  while (process.getActiveResourcesInfo().includes('Immediate'));
 }
