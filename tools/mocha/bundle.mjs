@@ -3,6 +3,8 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { build } from 'esbuild';
 
+export const testRoots = ['core/test', 'server/test', 'extension/test/unit', 'tools'];
+
 export const isSlow = (file) => file.endsWith('.slow.test.ts');
 
 /** Returns the files among `paths`, and those test files in its folders that `isWanted` accepts. */
@@ -18,11 +20,12 @@ export function testFiles(paths, isWanted) {
 }
 
 /** Writes a bundle that exports a function for each test file, by its absolute path. The function declares its tests. */
-export function bundle(files, outfile, { plugins = [], sourcemap = true } = {}) {
+export function bundle(files, outfile, { sourcemap = true } = {}) {
   const rows = files.map((file) => `${JSON.stringify(resolve(file))}: () => require('./${file}')`);
   const contents = `require('./tools/mocha/seed.ts'); module.exports = { ${rows.join(',\n')} };`;
   return build({
     stdin: { contents, resolveDir: '.' },
+    absWorkingDir: process.cwd(),
     outfile,
     bundle: true,
     platform: 'node',
@@ -35,10 +38,7 @@ export function bundle(files, outfile, { plugins = [], sourcemap = true } = {}) 
     sourcemap,
     sourcesContent: false,
     logLevel: 'warning',
-    plugins: [
-      { name: 'own-folder', setup: (on) => on.onLoad({ filter: /\.test\.ts$/ }, withOwnFolder) },
-      ...plugins,
-    ],
+    plugins: [{ name: 'own-folder', setup: (on) => on.onLoad({ filter: /\.test\.ts$/ }, withOwnFolder) }],
   });
 }
 

@@ -6,9 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { bundle, isSlow, testFiles } from './bundle.mjs';
-
-const roots = ['core/test', 'server/test', 'extension/test/unit', 'tools'];
+import { bundle, isSlow, testFiles, testRoots } from './bundle.mjs';
 
 const { values: flags, positionals: paths } = parseArgs({
   options: { slow: { type: 'boolean' }, all: { type: 'boolean' }, times: { type: 'boolean' } },
@@ -19,7 +17,7 @@ const isWanted = (file) => flags.all || isSlow(file) === (flags.slow === true);
 // The long files go first, so that no core waits for one of them at the end. Those are the slow ones, and then those
 // that ask for whole answers or start programs.
 const isShort = (file) => /^core\/test\/(?!answers\/|commands\/)/.test(file);
-const files = testFiles(paths.length > 0 ? paths : roots, isWanted).sort(
+const files = testFiles(paths.length > 0 ? paths : testRoots, isWanted).sort(
   (a, b) => isSlow(b) - isSlow(a) || isShort(a) - isShort(b),
 );
 

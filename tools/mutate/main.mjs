@@ -1,120 +1,120 @@
-// npm run mutate -- [--seed N] [--count N] [--areas A,B] [--cap SECONDS] [--tests PATH]… [FILE[:LINE[:COLUMN]]…]
-// Plants small bugs one at a time, and reports which of them the quick tests and the acceptance cases catch.
+// npm run mutate -- [--seed N] [--from FOLDER:COUNT]… [--cap SECONDS] [--tests PATH | PHASE]… [FILE[:LINE[:COLUMN]]…]
+// Plants small bugs one at a time. Reports which of them a landing catches, and which only the rest of the suite does.
 // See docs/internals/tests.md.
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { chmodSync, existsSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { availableParallelism, tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { bundle, isSlow, testFiles } from '../mocha/bundle.mjs';
-import { areas, drawn, named, switches } from './mutants.mjs';
-import { countsByArea, decisive, isCaught, scoreOf } from './outcomes.mjs';
-import { cpuSeconds, runnerOf } from './runner.mjs';
+import { testFiles, testRoots } from '../mocha/bundle.mjs';
+import { plantedCopy } from './copy.mjs';
+import { drawn, named } from './mutants.mjs';
+import { isCaught, scoreOf } from './outcomes.mjs';
+import { runnerIn } from './runner.mjs';
+import { recorded, tried } from './trial.mjs';
+
+/** The phases of `.ci/run --all` that test the product with other programs or with recordings of them. */
+const otherPhases = 'kubernetes shell measurements browser import conformance kustomize neovim'.split(' ');
+
+/** Each process holds the whole core, and needs over 1 GB. */
+const maxCopies = 4;
 
 const { values: flags, positionals: places } = parseArgs({
   options: {
     seed: { type: 'string', default: '1' },
-    count: { type: 'string', default: '40' },
-    areas: { type: 'string', default: Object.keys(areas).join(',') },
+    from: { type: 'string', multiple: true, default: ['core/src:50', 'server/src/lsp:10'] },
     cap: { type: 'string', default: '60' },
-    tests: { type: 'string', multiple: true, default: ['core/test', 'server/test/acceptance'] },
+    tests: { type: 'string', multiple: true, default: [...testRoots, ...otherPhases] },
   },
   allowPositionals: true,
 });
-const [count, capSeconds, chosenAreas] = [Number(flags.count), Number(flags.cap), flags.areas.split(',')];
-if (!(count >= 1 && capSeconds > 0 && chosenAreas.every((area) => area in areas))) {
-  console.error(`--count and --cap take positive numbers, and --areas some of ${Object.keys(areas)}.`);
+const draws = flags.from.map((one) => one.split(':'));
+const phases = flags.tests.filter((name) => otherPhases.includes(name));
+const paths = flags.tests.filter((name) => !phases.includes(name));
+if (
+  !(
+    flags.cap > 0 &&
+    draws.every(([folder, count]) => existsSync(folder) && count >= 1) &&
+    paths.every(existsSync)
+  )
+) {
+  console.error(
+    `--from takes FOLDER:COUNT, --cap a positive number, and --tests a path or one of ${otherPhases}.`,
+  );
   process.exit(2);
 }
 
 const chosen =
   places.length > 0
     ? places.flatMap(named)
-    : chosenAreas.flatMap((area, at) =>
-        drawn(area, Math.ceil((count - at) / chosenAreas.length), flags.seed),
-      );
-const mutants = [...new Map(chosen.map((mutant) => [mutant.name, mutant])).values()];
-const files = testFiles(flags.tests, (file) => !isSlow(file));
-const cases = flags.tests
+    : draws.flatMap(([folder, count]) => drawn(folder, Number(count), flags.seed));
+const bugs = [...new Map(chosen.map((one) => [one.name, one])).values()].map((one, index) => ({
+  index,
+  ...one,
+}));
+const files = testFiles(paths, () => true);
+const cases = paths
   .filter((path) => statSync(path).isDirectory())
   .flatMap((path) => readdirSync(path, { recursive: true }).map((file) => join(path, file)))
   .filter((file) => basename(file) === 'case.json')
   .sort();
 
-mkdirSync('out', { recursive: true });
-const folder = resolve(mkdtempSync('out/mutants-'));
-const bundlePath = join(folder, 'tests.cjs');
-const runner = runnerOf({ bundlePath, operators: mutants.map(({ operator }) => operator) });
-try {
-  await bundle([...files, 'tools/mutate/case-test.ts'], bundlePath, {
-    plugins: [switches(mutants)],
-    sourcemap: false,
-  });
-  const quickRecords = await recorded(files, 'test file');
-  let caseRecords;
-  const results = [];
-  for (const [index, { area, name, change }] of mutants.entries()) {
-    let result = await tried(index, quickRecords);
-    if (!isCaught(result)) {
-      // Recording the cases takes minutes, so it waits for the first bug that needs them.
-      caseRecords ??= await recorded(cases, 'acceptance case');
-      result = decisive(result, await tried(index, caseRecords));
-    }
-    const { outcome, detail } = result;
-    console.log(`${outcome.padEnd(9)}  ${name}  ${change}  (${detail})`);
-    results.push({ area, outcome });
-  }
-  console.table(countsByArea(results));
-  console.log(`${scoreOf(results)}\nThat took ${Math.round(cpuSeconds())} s of CPU.`);
-} finally {
-  await runner.stop();
-  rmSync(folder, { recursive: true, force: true });
-}
+const top = mkdtempSync(join(tmpdir(), 'regionwise-mutants-'));
+chmodSync(top, 0o755);
+const runners = [];
+process.once('exit', () => {
+  for (const runner of runners) runner.stop();
+  rmSync(top, { recursive: true, force: true, maxRetries: 5 });
+});
+for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(1));
 
-/** Runs each file without a mutant. Returns those that pass, with their cost and the mutants that would change a value. */
-async function recorded(files, kind) {
+for (
+  let at = 0;
+  at < Math.min(availableParallelism(), maxCopies, files.length + cases.length + phases.length);
+  at++
+)
+  runners.push(runnerIn(await plantedCopy(join(top, String(at)), bugs, files)));
+const landingRecords = await tryOn(
+  'landing',
+  bugs,
+  [...files, ...cases].map((file) => ({ file, tier: 'landing' })),
+);
+await tryOn(
+  'rest',
+  bugs.filter(({ landing }) => !isCaught(landing)),
+  [
+    ...phases.map((phase) => ({ phase })),
+    ...landingRecords.flatMap(({ file, leftOut }) =>
+      leftOut.length > 0 ? { file, titles: leftOut, tier: 'all' } : [],
+    ),
+  ],
+);
+console.log(scoreOf(bugs));
+process.exit();
+
+/** Gives each of `some` bugs its result on these parts of the suite, under the key `stage`. Returns their records. */
+async function tryOn(stage, some, parts) {
+  if (some.length === 0) return [];
   const records = [];
-  for (const [at, file] of files.entries()) {
-    if (at % 50 === 0) console.log(`Running ${kind} ${at + 1} of ${files.length} without a bug.`);
-    const record = await runner.run({ file });
-    if (record.failure === undefined) records.push(record);
-    else console.log(`${file} is left out, because it fails without a bug: ${record.failure}`);
-  }
+  await shared(parts, (runner, part, at) => {
+    if (at % 100 === 0) console.log(`The ${stage} runs without a bug: part ${at + 1} of ${parts.length}.`);
+    return recorded(runner, part).then((record) => records.push(record));
+  });
+  await shared(some, async (runner, bug) => {
+    bug[stage] = await tried(runner, bug, records, Number(flags.cap));
+    console.log(
+      `${stage}: ${bug[stage].outcome.padEnd(9)}  ${bug.name}  ${bug.change}  (${bug[stage].detail})`,
+    );
+  });
   return records;
 }
 
-/** Returns the tests of a file in which a mutant changes a value, with their cost. A change in a hook concerns them all. */
-function affectedPart({ file, steps }, index) {
-  const affected = steps.filter(({ changed }) => changed[index]);
-  if (affected.length === 0) return [];
-  const isWhole = affected.some(({ title }) => title === undefined);
-  const needed = steps.filter(({ title, changed }) => isWhole || title === undefined || changed[index]);
-  return {
-    file,
-    titles: needed.flatMap(({ title }) => title ?? []),
-    seconds: needed.reduce((sum, { seconds }) => sum + seconds, 0),
-  };
-}
-
-/** Runs the tests in which a mutant changes a value, the near and cheap ones first, until one fails. */
-async function tried(index, records) {
-  if (!records.some(({ reached }) => reached[index]))
-    return { outcome: 'unreached', detail: 'no test runs it' };
-  const words = new Set(mutants[index].file.split(/\W/));
-  const rank = ({ file, seconds }) =>
-    seconds / 3 ** file.split(/\W/).filter((word) => words.has(word)).length;
-  const candidates = records
-    .flatMap((record) => affectedPart(record, index))
-    .sort((a, b) => rank(a) - rank(b));
-  const start = cpuSeconds();
-  for (const [at, part] of candidates.entries()) {
-    if (cpuSeconds() - start > capSeconds)
-      return { outcome: 'capped', detail: `${at} of ${candidates.length} files ran` };
-    const { failure, isEndless } = await runner.run(part, index, 10 + 10 * part.seconds);
-    if (isEndless) return { outcome: 'endless', detail: part.file };
-    if (failure === undefined) continue;
-    // The same tests must pass without the bug, because one may depend on a test that was left out.
-    const titles = part.titles.slice(0, part.titles.indexOf(failure) + 1 || undefined);
-    const control = await runner.run({ file: part.file, titles });
-    if (control.failure === undefined) return { outcome: 'caught', detail: part.file };
-  }
-  return { outcome: 'survived', detail: `${candidates.length} files ran` };
+/** Gives each item to the next free runner. */
+async function shared(items, work) {
+  const queue = items.entries();
+  await Promise.all(
+    runners.map(async (runner) => {
+      for (const [at, item] of queue) await work(runner, item, at);
+      runner.stop();
+    }),
+  );
 }

@@ -1,30 +1,16 @@
 // Chooses mutants, and puts them behind a switch. A mutant is one operator in the sources, replaced by its opposite.
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
 import { parseSync } from '@swc/core';
 import { isLazy, opposites } from './operators.mjs';
 
-/** The folders of each area, below `core/src`. */
-export const areas = {
-  labels: ['rules/labels', 'rules/replicas'],
-  judge: ['answers/judge'],
-  sizing: ['model/sizing', 'model/capacity', 'answers/size'],
-  simulator: ['simulator'],
-  lenses: ['editor/lenses'],
-  scheduler: ['engines/scheduler'],
-};
-
-/** Returns `count` random mutants of an area. */
-export function drawn(area, count, seed) {
+/** Returns `count` random mutants below a folder. Each of its operators is equally likely. */
+export function drawn(folder, count, seed) {
   const lotOf = ({ name }) => createHash('sha256').update(`${seed} ${name}`).digest().readUInt32BE();
-  return areas[area]
-    .flatMap((folder) =>
-      readdirSync(`core/src/${folder}`, { recursive: true }).map((file) => `core/src/${folder}/${file}`),
-    )
+  return readdirSync(folder, { recursive: true })
     .filter((file) => file.endsWith('.ts'))
-    .flatMap((file) => mutantsIn(file.replaceAll('\\', '/')))
-    .map((mutant) => ({ area, lot: lotOf(mutant), ...mutant }))
+    .flatMap((file) => mutantsIn(`${folder}/${file}`))
+    .map((mutant) => ({ lot: lotOf(mutant), ...mutant }))
     .sort((a, b) => a.lot - b.lot)
     .slice(0, count);
 }
@@ -33,7 +19,7 @@ export function drawn(area, count, seed) {
 export function named(place) {
   const found = mutantsIn(place.split(':')[0]).filter(({ name }) => `${name}:`.startsWith(`${place}:`));
   if (found.length === 0) throw new Error(`There is no operator to replace at ${place}.`);
-  return found.map((mutant) => ({ area: 'named', ...mutant }));
+  return found;
 }
 
 /** Returns all mutants inside the functions of a file. Their offsets count bytes, as the parser's do. */
@@ -72,26 +58,21 @@ function guardsType({ type, operator, left, right }) {
   return isLazy(operator) ? guardsType(left) : right.type === 'NullLiteral' || right.value === 'undefined';
 }
 
-/** Returns a plugin of esbuild that rewrites each mutant's `a + b` as `plantedSwitch(INDEX, a, b)`. */
-export function switches(mutants) {
+/** Returns the files of the mutants with new texts, in which each `a + b` is `plantedSwitch(INDEX, a, b)`. */
+export function withSwitches(mutants) {
   const edits = mutants.flatMap(({ file, operator, start, leftEnd, rightStart, end }, index) =>
     [
       { from: start, to: start, text: ` plantedSwitch(${index}, ` },
       { from: leftEnd, to: rightStart, text: isLazy(operator) ? ', () => (' : ', (' },
       { from: end, to: end, text: '))' },
-    ].map((edit) => ({ path: resolve(file), size: end - start, ...edit })),
+    ].map((edit) => ({ file, size: end - start, ...edit })),
   );
   // The edits apply from the end of the file. Of two calls that start at one place, the outer one is inserted last.
   edits.sort((a, b) => b.from - a.from || b.to - a.to || a.size - b.size);
-  const load = ({ path }) => {
-    const own = edits.filter((edit) => edit.path === path);
-    if (own.length === 0) return undefined;
-    const contents = own.reduce(
-      (bytes, { from, to, text }) =>
-        Buffer.concat([bytes.subarray(0, from), Buffer.from(text), bytes.subarray(to)]),
-      readFileSync(path),
-    );
-    return { contents, loader: 'ts' };
-  };
-  return { name: 'switches', setup: (on) => on.onLoad({ filter: /\.ts$/ }, load) };
+  const texts = new Map();
+  for (const { file, from, to, text } of edits) {
+    const bytes = texts.get(file) ?? readFileSync(file);
+    texts.set(file, Buffer.concat([bytes.subarray(0, from), Buffer.from(text), bytes.subarray(to)]));
+  }
+  return texts;
 }

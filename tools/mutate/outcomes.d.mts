@@ -2,5 +2,4 @@ export interface Result {
   readonly outcome: 'caught' | 'endless' | 'capped' | 'survived' | 'unreached';
 }
 
-export function decisive(one: Result, other: Result): Result;
-export function scoreOf(results: readonly Result[]): string;
+export function scoreOf(bugs: readonly { readonly landing: Result; readonly rest?: Result }[]): string;

@@ -1,20 +1,28 @@
 import { strict as assert } from 'node:assert';
-import { decisive, scoreOf } from './outcomes.mjs';
+import { type Result, scoreOf } from './outcomes.mjs';
 
-describe('the outcome of a planted bug', () => {
-  for (const [quick, cases, outcome] of [
-    ['survived', 'caught', 'caught'],
-    ['capped', 'caught', 'caught'],
-    ['capped', 'survived', 'capped'],
-    ['survived', 'capped', 'capped'],
-    ['survived', 'unreached', 'survived'],
-    ['unreached', 'survived', 'survived'],
-  ] as const)
-    it(`is ${outcome} if it is ${quick} in the quick tests and ${cases} in the cases`, () =>
-      assert.equal(decisive({ outcome: quick }, { outcome: cases }).outcome, outcome));
+type Outcome = Result['outcome'];
 
-  it('counts neither as caught nor as missed if it is capped', () => {
-    const outcomes = ['caught', 'endless', 'survived', 'unreached', 'capped'] as const;
-    assert.match(scoreOf(outcomes.map((outcome) => ({ outcome }))), /caught 2 of 4 bugs\. For 1 more/);
-  });
+describe('the score of planted bugs', () => {
+  /** The figures are: caught by the suite, planted, caught by the landing, its share, and undecided. */
+  const rows: readonly [bugs: readonly (readonly [landing: Outcome, rest?: Outcome])[], figures: string][] = [
+    [[['caught'], ['endless']], '2 2 2 100.0'],
+    [[['caught'], ['survived', 'caught'], ['unreached', 'unreached']], '2 3 1 50.0'],
+    [[['caught'], ['capped', 'endless']], '2 2 1 50.0'],
+    [[['caught'], ['capped', 'survived'], ['survived', 'capped']], '1 3 1 100.0 2'],
+    [[['survived', 'survived']], '0 1 0'],
+  ];
+  for (const [bugs, figures] of rows)
+    it(`has the figures ${figures} for ${JSON.stringify(bugs)}`, () => {
+      const results = bugs.map(([landing, rest]) => ({
+        landing: { outcome: landing },
+        ...(rest && { rest: { outcome: rest } }),
+      }));
+      assert.equal(
+        scoreOf(results)
+          .match(/\d+(?:\.\d)?/g)
+          ?.join(' '),
+        figures,
+      );
+    });
 });

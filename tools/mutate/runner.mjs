@@ -1,38 +1,85 @@
-// Runs test files on a worker thread, which can be stopped when a mutant loops for ever.
+// Runs tests in a planted copy. Each process has a group of its own, so that it can be stopped with all that it has started.
+import { fork, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { Worker } from 'node:worker_threads';
+import { writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { v8Flags } from '../v8-flags.cjs';
+import { takeChanged } from './changed.mjs';
 
-/** Returns the CPU time of all threads. Unlike the clock, it hardly depends on what else the machine does. */
-export function cpuSeconds() {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1e6;
-}
+/** No test file and no phase takes so long without a bug. */
+const longestSeconds = 1800;
 
-export function runnerOf(workerData) {
-  let worker;
+export function runnerIn({ folder, activeFile, changedFile, bundlePath }) {
+  const options = { cwd: folder, detached: true };
+  const env = {
+    ...process.env,
+    CASES: resolve(process.env.CASES ?? '../shared'),
+    NODE_EXTRA_CA_CERTS: undefined,
+  };
+  let [child, childKey] = [];
 
-  async function stop() {
-    await worker?.terminate();
-    worker = undefined;
+  function stop() {
+    try {
+      if (child) process.kill(-child.pid, 'SIGKILL');
+    } catch {
+      // All processes of the group have ended.
+    }
+    [child, childKey] = [];
   }
 
-  /** Runs a file with the mutant of that index, or with none. It is endless if it uses up its CPU time or the memory. */
-  async function run({ file, titles }, mutant, limitSeconds = Number.POSITIVE_INFINITY) {
-    worker ??= new Worker(new URL('./worker.mjs', import.meta.url), { workerData });
-    const start = cpuSeconds();
-    const limit = new AbortController();
-    const timer = setInterval(() => cpuSeconds() - start > limitSeconds && limit.abort(), 500);
+  /** Returns the result of a test file or a case. */
+  async function runFile({ file, titles, tier }, mutant, signal) {
+    // Each mutant gets a new process, because the caches hold the results of the one before.
+    if (childKey !== `${tier} ${mutant}` || !child.connected) {
+      start(mutant);
+      childKey = `${tier} ${mutant}`;
+      child = fork(join(folder, 'tools/mutate/worker.mjs'), [bundlePath, changedFile], {
+        ...options,
+        execArgv: v8Flags.slowTests,
+        stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+        env: { ...env, TESTS_FOLDER: dirname(bundlePath), TESTS_TIER: tier },
+      });
+    }
+    child.send({ file, titles, bail: mutant !== undefined });
+    const [result] = await Promise.race([
+      once(child, 'message', { signal }),
+      once(child, 'exit', { signal }),
+    ]);
+    if (result?.steps) return result;
+    stop();
+    return { failures: ['its process ended'], steps: [] };
+  }
+
+  /** Returns the result of a phase of `.ci/run`, which is one step. */
+  async function runPhase({ phase }, mutant, signal) {
+    start(mutant);
+    const startMs = performance.now();
+    child = spawn('.ci/run', ['--all', phase], { ...options, stdio: 'ignore', env });
+    const [code] = await once(child, 'exit', { signal });
+    if (code !== 0) return { failures: [`it exited with ${code}`], steps: [] };
+    const seconds = (performance.now() - startMs) / 1000;
+    return { failures: [], steps: [{ changed: takeChanged(changedFile), seconds }] };
+  }
+
+  function start(mutant) {
+    stop();
+    writeFileSync(activeFile, JSON.stringify(mutant ?? null));
+    takeChanged(changedFile);
+  }
+
+  /** Runs a part of the suite with the mutant of that index, or with none. It is endless if it passes the limit. */
+  async function run(part, mutant, limitSeconds = longestSeconds) {
+    const end = new AbortController();
+    const timer = setTimeout(() => end.abort(), limitSeconds * 1000);
     try {
-      worker.postMessage({ file, titles, mutant });
-      const [result] = await once(worker, 'message', { signal: limit.signal });
-      return { file, ...result };
+      return await (part.phase ? runPhase : runFile)(part, mutant, end.signal);
     } catch (error) {
-      if (mutant === undefined || !['ABORT_ERR', 'ERR_WORKER_OUT_OF_MEMORY'].includes(error.code))
-        throw error;
-      await stop();
-      return { isEndless: true };
+      if (error.code !== 'ABORT_ERR') throw error;
+      stop();
+      return { failures: ['it did not end'], steps: [], isEndless: true };
     } finally {
-      clearInterval(timer);
+      clearTimeout(timer);
+      end.abort();
     }
   }
 

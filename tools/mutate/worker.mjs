@@ -1,78 +1,68 @@
-// Runs one test file or one `case.json` for each message, with one mutant switched on or with none.
-import { readFileSync } from 'node:fs';
+// node worker.mjs BUNDLE CHANGED_FILE
+// Runs one test file or one `case.json` of a planted copy for each message. It can run each file only once.
 import { createRequire } from 'node:module';
 import { dirname, resolve } from 'node:path';
-import { compileFunction } from 'node:vm';
-import { parentPort, workerData } from 'node:worker_threads';
 import Mocha from 'mocha';
-import { isLazy, operations, opposites } from './operators.mjs';
-import { cpuSeconds } from './runner.mjs';
+import { allTag, isLanding } from '../mocha/tiers.cjs';
+import { takeChanged } from './changed.mjs';
 
-const { bundlePath, operators } = workerData;
-const evaluate = compileFunction(readFileSync(bundlePath, 'utf8'), ['module', 'require', '__dirname']);
-const sites = operators.map((operator) => ({
-  right: operations[operator],
-  wrong: operations[opposites.get(operator)],
-  isLazy: isLazy(operator),
-}));
-let [tests, active, reached, changed] = [undefined, undefined, [], []];
+const [bundlePath, changedFile] = process.argv.slice(2);
+const tests = createRequire(import.meta.url)(bundlePath);
+const { declareCase, onCostlyProperty } = tests[resolve('tools/mutate/bundled.ts')]();
 
-globalThis.plantedSwitch = (index, a, b) => {
-  const site = sites[index];
-  if (index === active) return site.wrong(a, b);
-  const value = site.right(a, b);
-  reached[index] = true;
-  // The right side of `&&` and `||` may have effects, so it cannot be tried. Those count as changed wherever they run.
-  changed[index] ||= site.isLazy || !Object.is(value, site.wrong(a, b));
-  return value;
-};
+let hasDrawnLess = false;
+onCostlyProperty(() => {
+  hasDrawnLess = true;
+});
 
-// A busy machine must not fail a test, so no test may set a time limit. The main thread limits the CPU time instead.
+// A busy machine must not fail a test, so no test may set a time limit. The runner has one for a whole file.
 Mocha.Runnable.prototype.timeout = function (ms) {
   return ms === undefined ? 0 : this;
 };
 
-parentPort.on('message', async ({ file, titles, mutant }) => {
-  [reached, changed] = [sites.map(() => false), sites.map(() => false)];
-  // Each mutant gets new modules, because their caches hold the results of the one before.
-  if (tests === undefined || mutant !== active) {
-    active = mutant;
-    const module = {};
-    evaluate(module, createRequire(bundlePath), dirname(bundlePath));
-    tests = module.exports;
-  }
-  const result = await run(file, titles).catch((error) => ({ failure: String(error) }));
-  parentPort.postMessage({ reached, ...result });
+process.on('message', async (task) => {
+  process.send(await run(task).catch((error) => ({ failures: [String(error)], steps: [] })));
 });
+process.on('disconnect', () => process.exit());
 
 /**
- * Runs the tests with these titles, or all, until one fails. Returns the steps, each with its cost and the mutants that
- * would change a value in it. A step without a title is the loading of the file, or a hook.
+ * Runs the tests that have one of the `titles`, or else all of this tier. Returns the titles of those that failed, and the
+ * steps, each with its time and the mutants that would change a value in it. A step without a title is the loading of the
+ * file, or a hook. `leftOut` has the titles of the tests of which a landing runs nothing or only a part.
  */
-function run(file, titles) {
-  const steps = [];
-  let [failure, start] = [undefined, cpuSeconds()];
+function run({ file, titles, bail }) {
+  const [steps, failures, leftOut] = [[], [], []];
+  let startMs = performance.now();
   const endStep = (title) => {
-    steps.push({ title, changed, seconds: cpuSeconds() - start });
-    [changed, start] = [sites.map(() => false), cpuSeconds()];
+    if (hasDrawnLess && title !== undefined) leftOut.push(title);
+    steps.push({ title, changed: takeChanged(changedFile), seconds: (performance.now() - startMs) / 1000 });
+    [hasDrawnLess, startMs] = [false, performance.now()];
+  };
+  const isWanted = (test) => {
+    const title = test.fullTitle();
+    if (!isLanding || !title.includes(allTag)) return titles?.includes(title) ?? true;
+    leftOut.push(title);
+    return false;
   };
   return new Promise((done) => {
-    const mocha = new Mocha({ bail: true, reporter: class {} });
-    if (titles)
-      mocha.grep(new RegExp(`^(?:${titles.map((title) => title.replace(/\W/g, '\\$&')).join('|')})$`));
+    const mocha = new Mocha({ bail, reporter: class {} });
     mocha.suite.emit('pre-require', globalThis, file, mocha);
-    if (file.endsWith('.json')) tests[resolve('tools/mutate/case-test.ts')]().declareCase(dirname(file));
+    if (file.endsWith('.json')) declareCase(dirname(file));
     else tests[resolve(file)]();
+    keepTests(mocha.suite, isWanted);
     endStep();
     mocha
       .run(() => {
         mocha.dispose();
-        done({ failure, steps });
+        done({ failures, steps, leftOut });
       })
       .on('hook end', () => endStep())
       .on('test end', (test) => endStep(test.fullTitle()))
-      .on('fail', (test) => {
-        failure = test.fullTitle();
-      });
+      .on('fail', (test) => failures.push(test.fullTitle()));
   });
+}
+
+function keepTests(suite, isWanted) {
+  suite.tests = suite.tests.filter(isWanted);
+  for (const inner of suite.suites) keepTests(inner, isWanted);
 }
