@@ -53,24 +53,19 @@ jobs:
         with:
           paths: samples/three-zones
 
-  # `engines` has the acceptance cases, and `suites` our measurements. What needs the vectors of other projects is
-  # skipped here, and listed at the end of the job's log.
-  # At night and on request, they draw more random inputs, and `bulk` joins them.
-  full:
+  # Each change gets the tests of a landing. At night and on request, `--deep` runs every test on new random inputs, with
+  # one job for each group. What needs the vectors of other projects is skipped here, and listed at the end of the job's log.
+  run:
     strategy:
       fail-fast: false
       matrix:
-        group: [quick, engines, suites, programs, bulk]
-        deep: ["${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}"]
-        exclude:
-          - { group: quick, deep: false }
-          - { group: bulk, deep: false }
+        group: ${{ fromJSON((github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '["quick", "engines", "suites", "programs", "bulk"]' || '["landing"]') }}
     runs-on: ubuntu-latest
     # tools/ci/setup-packages.sh installs Debian's packages. Ubuntu has Chromium only as a snap.
     container:
       image: node:20-bookworm
       options: --init
-    timeout-minutes: ${{ matrix.deep && 360 || 60 }}
+    timeout-minutes: ${{ matrix.group == 'landing' && 60 || 360 }}
     env:
       REGIONWISE_E2E_CACHE: /tmp/regionwise-e2e
     steps:
@@ -78,14 +73,14 @@ jobs:
       - name: Let git read the checkout as the container's user
         run: chown -R "$(id -u)" .
       - uses: actions/cache@v4
-        if: matrix.group == 'suites' || matrix.group == 'programs'
+        if: matrix.group == 'landing' || matrix.group == 'suites'
         with:
           path: ${{ env.REGIONWISE_E2E_CACHE }}
           key: editor-${{ hashFiles('tools/ci/setup-editor.sh') }}
-      - run: .ci/run ${{ matrix.group }}
-        if: ${{ !matrix.deep }}
+      - run: .ci/run
+        if: matrix.group == 'landing'
       - run: .ci/run --deep ${{ matrix.group }}
-        if: matrix.deep
+        if: matrix.group != 'landing'
         env:
           # Every night draws other cases.
           SEED: ${{ github.run_number }}

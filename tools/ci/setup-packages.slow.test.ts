@@ -26,7 +26,7 @@ describe('a phase of .ci/run that needs system packages', () => {
   afterEach(() => rmSync(folder, { recursive: true }));
 
   /** Runs a copy of the scripts. Returns the exit code, the closing line of the phase, and the calls of the stubs. */
-  function run(phase: string, stubs: Stubs) {
+  function run(phase: string, stubs: Stubs, flags: readonly string[] = []) {
     const bin = join(folder, 'bin');
     for (const name of ['bin', 'node_modules', 'shared/vectors/pd-http'])
       mkdirSync(join(folder, name), { recursive: true });
@@ -39,7 +39,10 @@ describe('a phase of .ci/run that needs system packages', () => {
         mode: 0o755,
       });
     const env = { PATH: bin, HOME: folder, TMPDIR: folder, CASES: 'shared', CHROMIUM: 'chromium' };
-    const { status, stdout } = spawnSync(join(folder, '.ci/run'), [phase], { env, encoding: 'utf8' });
+    const { status, stdout } = spawnSync(join(folder, '.ci/run'), [...flags, phase], {
+      env,
+      encoding: 'utf8',
+    });
     const result = new RegExp(`^== ${phase}: (.*), \\d+ s, .*\nThe run took`, 'm').exec(stdout)?.[1];
     return { status, result, stdout, calls: readFileSync(join(folder, 'calls'), 'utf8') };
   }
@@ -57,6 +60,18 @@ describe('a phase of .ci/run that needs system packages', () => {
       '0 passed, 1 failed',
     ]);
   });
+
+  for (const [flags, tier, hasBudget] of [
+    [[], 'landing', true],
+    [['--all'], 'all', true],
+    [['--deep'], 'all', false],
+    [['--deep', '--all'], 'all', false],
+  ] as const)
+    it(`runs the tier ${tier} with [${flags}], ${hasBudget ? 'beside its' : 'without a'} budget`, () => {
+      const { stdout } = run('neovim', { ...user, nvim: ':', npm: 'echo "tier $TESTS_TIER"' }, flags);
+      assert.match(stdout, new RegExp(`^tier ${tier}$`, 'm'));
+      assert.equal(/^== neovim: ok.*budget.*\nThe run took.*budget/m.test(stdout), hasBudget);
+    });
 
   const noApt = 'skipped, neovim cannot be installed without apt-get';
   const noRoot = 'skipped, neovim cannot be installed without root or a sudo that needs no password';
