@@ -21,32 +21,33 @@ function assertNear(actual: number | undefined, expected: number, what: string):
 
 describe('the fullest disk after the loss of a machine', () => {
   // A zone keeps its replicas, so each of its n stores then holds n ÷ (n − 1) times as much, whatever the racks.
-  for (const [racks, fill, expected] of [
-    [[2, 1], 0.45, 0.675],
-    [[2, 2], 0.58, 0.773],
-    [[2, 2], 0.3, 0.4],
-    [[3, 2], 0.4, 0.5],
+  for (const [racks, fill, isolation, expected, tag] of [
+    [[2, 1], 0.45, true, 0.675, ''],
+    [[2, 1], 0.45, false, 0.675, ''],
+    [[2, 2], 0.58, true, 0.773, ''],
+    [[2, 2], 0.58, false, 0.773, ' @all'],
+    [[2, 2], 0.3, false, 0.4, ' @all'],
+    [[3, 2], 0.4, true, 0.5, ' @all'],
   ] as const)
-    for (const isolation of [true, false])
-      it(`is ${expected} for racks of ${racks} at ${fill}, ${isolation ? 'with' : 'without'} isolation-level`, () => {
-        const { curve } = sized(rackedFiles({ ...base, racks: [racks, racks, racks], fill, isolation }));
-        assert.match(`${curve?.failure}`, /^machine=/);
-        assertNear(curve?.points[0]?.use.mid, expected, 'the curve');
-      });
+    it(`is ${expected} for racks of ${racks} at ${fill}, ${isolation ? 'with' : 'without'} isolation-level${tag}`, () => {
+      const { curve } = sized(rackedFiles({ ...base, racks: [racks, racks, racks], fill, isolation }));
+      assert.match(`${curve?.failure}`, /^machine=/);
+      assertNear(curve?.points[0]?.use.mid, expected, 'the curve');
+    });
 });
 
 describe('the fullest of unequal disks', () => {
   // biome-ignore format: One row a line is easier to check.
   const rows = [
     { disksGb: [1600, 1600, 1600, 700, 700], usedGb: 3600, zones: 0 },
-    { disksGb: [1600, 1600, 1600, 700, 700], usedGb: 1500, zones: 0 },
-    { disksGb: [4000, 4000, 4000, 4000, 1000], usedGb: 6000, zones: 0 },
-    { disksGb: [3000, 3000, 3000, 1000, 1000, 1000], usedGb: 4500, zones: 3 },
+    { disksGb: [1600, 1600, 1600, 700, 700], usedGb: 1500, zones: 0, tag: ' @all' },
+    { disksGb: [4000, 4000, 4000, 4000, 1000], usedGb: 6000, zones: 0, tag: ' @all' },
+    { disksGb: [3000, 3000, 3000, 1000, 1000, 1000], usedGb: 4500, zones: 3, tag: ' @all' },
     { disksGb: [2000, 2000, 2000, 2000, 2000, 2000, 900, 900, 900], usedGb: 6000, zones: 3 },
   ];
-  for (const { disksGb, usedGb, zones } of rows)
+  for (const { disksGb, usedGb, zones, tag = '' } of rows)
     for (const repair of ['anywhere', 'replace'])
-      it(`is that of a simulation for ${usedGb} GB on ${disksGb}, with repair: ${repair}`, () => {
+      it(`is that of a simulation for ${usedGb} GB on ${disksGb}, with repair: ${repair}${tag}`, () => {
         const hosts = disksGb.map((_, at) => `10.0.1.${at + 1}`);
         const topology = {
           ...(zones > 0 && { server_configs: { pd: { 'replication.location-labels': ['zone', 'host'] } } }),

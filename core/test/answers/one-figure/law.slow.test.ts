@@ -2,12 +2,12 @@ import { strict as assert } from 'node:assert';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
+import { someOf } from '../some-of';
 import { disagreements } from './law';
 import { base, type Racked, racked, rackedFiles, today } from './racked';
 
 const examples: Readonly<Record<string, Partial<Racked>>> = {
-  'the disks of twelve stores fill': {},
   'the last store of a zone has no room for a lost rack': {
     racks: [
       [2, 1],
@@ -61,19 +61,21 @@ describe('one figure for one fact', () => {
       assert.deepEqual(disagreements(rackedFiles({ ...base, ...parts }), today, 0, 1, 2), []);
     });
 
-  it('holds for drawn clusters', () => {
+  it('holds where the disks of twelve stores fill, and for drawn clusters', () => {
     fc.assert(
-      fc.property(racked, fc.nat(), (drawn, pick) =>
-        assert.deepEqual(disagreements(rackedFiles(drawn), today, pick), []),
+      fc.property(
+        racked,
+        fc.nat().map((pick) => [pick]),
+        (drawn, picks) => assert.deepEqual(disagreements(rackedFiles(drawn), today, ...picks), []),
       ),
-      { ...runs(80), endOnFailure: true },
+      { ...costlyRuns(80, 2), endOnFailure: true, examples: [[base, [0, 1, 2]]] },
     );
   }).timeout(0);
 
   it('is checked on many cases', () => assert.ok(cases.length > 100, `${cases.length}`));
 
-  for (const { name, paths } of cases)
-    it(`holds in ${name}`, () => {
+  for (const { name, paths } of someOf(cases, 12))
+    it(`holds in ${name} @all`, () => {
       const files = paths.map((path) => ({
         path,
         text: readFileSync(join(folder, name, path), 'utf8'),

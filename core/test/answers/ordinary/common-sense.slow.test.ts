@@ -2,8 +2,13 @@
 import { strict as assert } from 'node:assert';
 import { holdsOf } from '#core/answers/size/holds/holds';
 import { trialSize } from '#core/answers/size/quick-size';
-import { compare, simulate } from '#core/index';
+import { toEnd } from '#core/base/steps';
+import { comparingVersions } from '#core/commands/compare/compare';
+import { otherVersion } from '#core/commands/compare/versions';
+import { openToday } from '#core/commands/open-proposal';
+import { simulate } from '#core/index';
 import { size } from '../../lazy-size/library';
+import { someOf } from '../some-of';
 import {
   descriptionOf,
   filesOf,
@@ -15,12 +20,26 @@ import {
   roomByHand,
 } from './clusters';
 
-/** Adds a test for each cluster. */
-function law(title: string, clusters: readonly Ordinary[], holds: (cluster: Ordinary) => void) {
+/** Adds a test for each example, and for some clusters of the sweep. */
+function law(
+  title: string,
+  examples: readonly Ordinary[],
+  sweep: readonly Ordinary[],
+  holds: (cluster: Ordinary) => void,
+) {
+  const others = sweep.filter((cluster) => !examples.map(nameOf).includes(nameOf(cluster)));
   describe(title, () => {
-    for (const cluster of clusters) it(nameOf(cluster), () => holds(cluster));
+    for (const cluster of examples) it(nameOf(cluster), () => holds(cluster));
+    for (const cluster of someOf(others, 4)) it(`${nameOf(cluster)} @all`, () => holds(cluster));
   });
 }
+
+const ordinary = (
+  stores: number,
+  labels: Ordinary['labels'],
+  diskGib: number,
+  platform: Ordinary['platform'] = 'tiup',
+): Ordinary => ({ stores, labels, diskBytes: diskGib * gib, platform });
 
 const paired = pairedClusters();
 
@@ -29,11 +48,18 @@ const everyLayout = ordinaryValues.diskBytes.flatMap((diskBytes) =>
   pairedClusters({ diskBytes: [diskBytes] }),
 );
 
-function differences(today: Ordinary, changes: Partial<Ordinary>) {
-  const answer = compare(filesOf(today), [filesOf({ ...today, ...changes })]);
-  const option = answer.ok ? answer.result.options[1] : undefined;
-  assert.ok(option);
-  return option;
+/** Returns what `compare` says on each changed cluster. It leaves out the change plans, which no law reads. */
+function differences(today: Ordinary, ...changes: Partial<Ordinary>[]) {
+  const [files, options] = [filesOf(today), { language: 'en' } as const];
+  const versions = changes.map((change) =>
+    otherVersion(files, filesOf({ ...today, ...change }), undefined, options),
+  );
+  assert.ok(versions.every(({ proposal }) => proposal.ok));
+  const { result } = toEnd(
+    comparingVersions('today', openToday(files, options), versions, options, 'figures'),
+  );
+  const [, first = assert.fail(), ...others] = result.options;
+  return [first, ...others] as const;
 }
 
 const withData = (cluster: Ordinary, bytes: number) =>
@@ -45,7 +71,7 @@ function lacksStores(cluster: Ordinary, bytes: number): boolean {
 }
 
 describe('the answers for ordinary clusters', () => {
-  law('give the room that arithmetic gives', everyLayout, (cluster) => {
+  law('give the room that arithmetic gives', paired, everyLayout, (cluster) => {
     const [inPlace, anywhere] = roomByHand(cluster);
     const { usedBytes, usedBytesInPlace, innodbSize } = holdsOf(descriptionOf(filesOf(cluster)));
     assert.ok(Math.abs((usedBytes ?? 0) / anywhere - 1) < 0.005, `${usedBytes}`);
@@ -57,17 +83,18 @@ describe('the answers for ordinary clusters', () => {
     );
   });
 
-  law('call larger disks a gain', paired, (cluster) => {
-    const { gains, drawbacks } = differences(cluster, { diskBytes: 2 * cluster.diskBytes });
+  law('call larger disks a gain', [ordinary(3, 'zones', 100, 'kubernetes')], paired, (cluster) => {
+    const [{ gains, drawbacks }] = differences(cluster, { diskBytes: 2 * cluster.diskBytes });
     assert.ok(gains.some(({ what }) => what === 'capacity'));
     assert.deepEqual(drawbacks, []);
   });
 
   law(
     'call one more store in each zone a gain',
+    [ordinary(3, 'zones', 10), ordinary(4, 'zones', 100)],
     pairedClusters({ labels: ['zones', 'isolated'] }),
     (cluster) => {
-      const { gains, drawbacks } = differences(cluster, { stores: cluster.stores + 3 });
+      const [{ gains, drawbacks }] = differences(cluster, { stores: cluster.stores + 3 });
       assert.notDeepEqual(gains, []);
       assert.deepEqual(drawbacks, []);
     },
@@ -75,9 +102,10 @@ describe('the answers for ordinary clusters', () => {
 
   law(
     'let correct labels cost no survival, and room only in unequal zones or on small disks',
+    [ordinary(6, 'none', 100)],
     pairedClusters({ labels: ['none'] }),
     (cluster) => {
-      const { drawbacks } = differences(cluster, { labels: 'zones' });
+      const [{ drawbacks }] = differences(cluster, { labels: 'zones' });
       const mayCostRoom = cluster.stores % 3 !== 0 || cluster.diskBytes <= 25 * gib;
       assert.deepEqual(
         drawbacks.filter(({ what }) => what === 'survival' || (what === 'capacity' && !mayCostRoom)),
@@ -86,13 +114,22 @@ describe('the answers for ordinary clusters', () => {
     },
   );
 
-  law('name fewer than three replicas as the first drawback', paired, (cluster) => {
-    for (const replicas of [1, 2])
-      assert.equal(differences(cluster, { replicas }).drawbacks[0]?.what, 'survival');
-  });
+  law(
+    'name fewer than three replicas as the first drawback',
+    [ordinary(3, 'none', 10)],
+    paired,
+    (cluster) => {
+      const options = differences(cluster, { replicas: 1 }, { replicas: 2 });
+      assert.deepEqual(
+        options.map(({ drawbacks }) => drawbacks[0]?.what),
+        ['survival', 'survival'],
+      );
+    },
+  );
 
   law(
     'ask for no node back if a tenth more data follows a saving',
+    [ordinary(9, 'none', 100)],
     pairedClusters({ stores: [9, 12] }),
     (cluster) => {
       const [roomOfSix] = roomByHand({ ...cluster, stores: 6 });
@@ -109,7 +146,7 @@ describe('the answers for ordinary clusters', () => {
     },
   );
 
-  law('end no repair clearly above PD’s limit', paired, (cluster) => {
+  law('end no repair clearly above PD’s limit', [ordinary(4, 'isolated', 100)], paired, (cluster) => {
     const fail = cluster.platform === 'tiup' ? '10.0.1.11' : 'store=shop-tikv-0';
     for (const files of [filesOf(cluster), withData(cluster, 1.1 * roomByHand(cluster)[1])]) {
       const answer = simulate(files, { fail });

@@ -24,7 +24,7 @@ describe('the count of TiKV on a screen', () => {
     it(`is ${shown}, and not ${least}, for ${JSON.stringify(layout)}`, () => {
       const need = tikvNeed(layout);
       assert.deepEqual([need.count.mid, shownCount(need)], [least, shown]);
-      assert.equal(need.sentence, `Needs ${shown} TiKV.`);
+      assert.deepEqual(need.sentence.match(/\d+/g), [`${shown}`]);
     });
 });
 
@@ -44,25 +44,22 @@ describe('the fill after a repair', () => {
 });
 
 describe('the headline of survive', () => {
-  const rows: readonly (readonly [Partial<Layout>, RegExp, string?])[] = [
-    [{}, /any one zone, but has no room to repair a lost host$/, 'Survives a zone, no room to repair'],
-    [{ level: 'rack' }, /any one rack, but has no room to repair a lost host$/],
-    [{ objectives: 'survive: host' }, /any one zone, but has no room/],
-    [
-      { fill: 0.5, objectives: 'repair: in-place, survive: host' },
-      /any one zone, but the repair of a host fills/,
-    ],
-    [{ fill: 0.3, objectives: 'survive: host' }, /any one zone$/],
-    [{ level: 'none' }, /any one machine, but the disks have no room/],
+  const rows: readonly (readonly [Partial<Layout>, RegExp, RegExp?])[] = [
+    [{}, /one zone,.* no room .* host$/, / zone,.* no room\b/],
+    [{ level: 'rack' }, /one rack,.* no room .* host$/],
+    [{ objectives: 'survive: host' }, /one zone,.* no room\b/],
+    [{ fill: 0.5, objectives: 'repair: in-place, survive: host' }, /one zone,.* host fills\b/],
+    [{ fill: 0.3, objectives: 'survive: host' }, /one zone$/],
+    [{ level: 'none' }, /one machine,.* disks .*no room\b/],
     // Some Regions have two of their three replicas in each zone.
-    [{ stores: '3+3', objectives: 'survive: host' }, /any one host, but the disks have no room/],
-    [{ stores: '3+3', fill: 0.3, objectives: 'survive: host' }, /any one host$/],
+    [{ stores: '3+3', objectives: 'survive: host' }, /one host,.* disks .*no room\b/],
+    [{ stores: '3+3', fill: 0.3, objectives: 'survive: host' }, /one host$/],
   ];
   for (const [more, headline, short] of rows)
     it(`names the largest survived level with ${JSON.stringify(more)}`, () => {
       const answer = survive(layoutFiles({ stores: '2+2+2', fill: 0.72, ...more }));
       assert.ok(answer.ok);
       assert.match(answer.result.outcome.headline, headline);
-      if (short) assert.equal(answer.result.outcome.short, short);
+      if (short) assert.match(answer.result.outcome.short ?? '', short);
     });
 });

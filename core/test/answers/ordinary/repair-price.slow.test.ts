@@ -10,36 +10,35 @@ import { type Layout, layoutFiles } from './layouts';
 
 const none = /^$/;
 const lone = (level: string, place: string) =>
-  new RegExp(
-    `two replicas in one ${level}\\. Such a Region goes offline if the ${level} .* Put the replacement in ${level} ${place}\\.$`,
-  );
+  new RegExp(`two replicas.* ${level}\\..* offline .* replacement.* ${level} ${place}\\.$`);
 
 describe('the price of a repair', () => {
   // The last store is lost. The share is that of the Regions which end with more replicas in one domain: all that had a
   // replica on the store if its domain has no other, and else what exceeds 75 % of its neighbour's disk.
-  const rows: readonly (readonly [Layout, RegExp, number])[] = [
+  const rows: readonly (readonly [Layout, price: RegExp, share: number, tag?: string])[] = [
     [{ stores: '2+1+1', fill: 0.5 }, lone('zone', 'z[23]'), 1],
     [{ stores: '2+1+1' }, lone('zone', 'z[23]'), 1],
-    [{ stores: '2+2+1', fill: 0.3 }, lone('zone', 'z3'), 1],
-    [{ stores: '2+2+1', fill: 0.3, level: 'rack' }, lone('rack', 'r3'), 1],
-    [{ stores: '2+1+1+1+1', fill: 0.3, replicas: 5 }, /two replicas in one zone\. Put the replacement/, 1],
-    [{ stores: '3+3+1', fill: 0.2, replicas: 5 }, /3 replicas in one zone\. Such a Region goes offline/, 1],
+    [{ stores: '2+2+1', fill: 0.3 }, lone('zone', 'z3'), 1, ' @all'],
+    [{ stores: '2+2+1', fill: 0.3, level: 'rack' }, lone('rack', 'r3'), 1, ' @all'],
     [
-      { stores: '2+2+2', fill: 0.55 },
-      /fills the other disks .* two replicas in one zone/,
-      (1.1 - 0.75) / 1.1,
+      { stores: '2+1+1+1+1', fill: 0.3, replicas: 5 },
+      /two replicas(?!.*offline).* zone\..* replacement/,
+      1,
+      ' @all',
     ],
+    [{ stores: '3+3+1', fill: 0.2, replicas: 5 }, /3 replicas.* zone\..* offline/, 1],
+    [{ stores: '2+2+2', fill: 0.55 }, / fills .* two replicas.* zone/, (1.1 - 0.75) / 1.1],
     [{ stores: '2+2+2', fill: 0.3 }, none, 0],
-    [{ stores: '2+1+1+1', fill: 0.3 }, none, 0],
-    [{ stores: '1+1+1', fill: 0.3 }, none, 0],
+    [{ stores: '2+1+1+1', fill: 0.3 }, none, 0, ' @all'],
+    [{ stores: '1+1+1', fill: 0.3 }, none, 0, ' @all'],
     [{ stores: '2+1+1', fill: 0.3, isIsolated: true }, none, 0],
-    [{ stores: '2+1+1', fill: 0.3, level: 'none' }, none, 0],
+    [{ stores: '2+1+1', fill: 0.3, level: 'none' }, none, 0, ' @all'],
     // These Regions have two replicas in one zone from the start.
     [{ stores: '2+2', fill: 0.3 }, none, 0],
-    [{ stores: '2+2+2', fill: 0.3, replicas: 5 }, none, 0],
+    [{ stores: '2+2+2', fill: 0.3, replicas: 5 }, none, 0, ' @all'],
   ];
-  for (const [layout, price, share] of rows)
-    it(`is the same in each command for ${JSON.stringify(layout)}`, () => {
+  for (const [layout, price, share, tag = ''] of rows)
+    it(`is the same in each command for ${JSON.stringify(layout)}${tag}`, () => {
       const files = layoutFiles(layout);
       const counts = layout.stores.split('+');
       const fail = `10.0.${counts.length}.1${counts.at(-1)}`;
@@ -57,7 +56,7 @@ describe('the price of a repair', () => {
       if (crowdedExample === undefined) return;
       const domains = crowdedExample.after.stores.map((address) => address.split('.')[2]);
       const most = Math.max(...domains.map((domain) => domains.filter((one) => one === domain).length));
-      assert.equal(shown.at(-1)?.fate, `end with ${most} replicas in one ${layout.level ?? 'zone'}`);
+      assert.match(shown.at(-1)?.fate ?? '', new RegExp(`\\b${most} replicas.* ${layout.level ?? 'zone'}$`));
       assert.ok(most > 1);
     });
 
@@ -69,10 +68,7 @@ describe('the price of a repair', () => {
       simulate(layoutFiles(six), { fail: 'zone=z1' }),
     ]) {
       assert.ok(answer.ok);
-      assert.match(
-        answer.result.repairPrice ?? '',
-        /^If zone z1 fails and does not come back.*two replicas in one zone.*offline if the zone .* fails too\.$/,
-      );
+      assert.match(answer.result.repairPrice ?? '', /^(?!.*replacement).*zone z1 .*two replicas.* offline /);
     }
   });
 

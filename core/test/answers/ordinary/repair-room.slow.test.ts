@@ -40,7 +40,7 @@ describe('the room for a repair on six stores in three zones', () => {
       assert.equal(answer.result.outcome.conditions.find(({ what }) => what === 'repair')?.status, status);
       assert.match(
         answer.result.repairPrice ?? '',
-        hasPrice ? /fills the other disks in zone z1.*two replicas in one zone.*in zone z1/ : /^$/,
+        hasPrice ? / fills .*zone z1.*two replicas.*replacement.* zone z1/ : /^$/,
       );
     });
 
@@ -98,8 +98,8 @@ describe('the room for a repair on six stores in three zones', () => {
     const [sized, explained] = [size(files), why(files)];
     assert.ok(sized.ok && explained.ok);
     assert.equal(sized.result.outcome.conditions.find(({ what }) => what === 'repair')?.status, 'warning');
-    assert.match(sized.result.repairPrice ?? '', /27\s% of the Regions.*Add a store in z1/);
-    assert.ok(explained.result.next.some(({ title }) => title.includes('Put new stores in z1')));
+    assert.match(sized.result.repairPrice ?? '', /\b27\s%.*Add .* z1\b/);
+    assert.ok(explained.result.next.some(({ title }) => /new stores\D* z1\b/.test(title)));
   });
 });
 

@@ -17,7 +17,7 @@ import { judgeCapacity, needsNodes } from '#core/model/capacity/judge';
 import { type Description, describeCluster } from '#core/model/description/describe';
 import type { Safety } from '#core/model/results/safety';
 import { openWorkspace } from '#core/workspace/workspace';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { filesOf, leadersInFirstZone, type Shape, tiers } from '../../model/capacity/clusters';
 
 const zones = (min: number, max: number) =>
@@ -197,7 +197,7 @@ describe('a cluster with the nodes that size orders', () => {
 
   it('is enough for every command, and a smaller one is not', () => {
     fc.assert(fc.property(shapes, workloads, assertOrderIsEnough), {
-      ...runs(30, 2),
+      ...costlyRuns(30, 2),
       endOnFailure: true,
       examples: [[{ tikv: [2, 2, 2] }, { hotGb: 2000, coldGb: 1000, qps: 40_000, level: 'zone' }]],
     });

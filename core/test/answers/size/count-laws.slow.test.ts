@@ -10,7 +10,7 @@ import { toEnd } from '#core/base/steps';
 import { findingRemedies, openWithFlags } from '#core/commands/size';
 import { describeCluster } from '#core/model/description/describe';
 import type { Proposal } from '#core/workspace/proposal/proposal';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { filesOf } from '../../model/capacity/clusters';
 
 const language = 'en';
@@ -87,7 +87,7 @@ function mayRebuildFewer({ level, isIsolated, dataGb }: Drawn, stores: number): 
 function holds(law: (drawn: Drawn) => void, usualRuns: number) {
   return function (this: Mocha.Context) {
     this.timeout(0);
-    fc.assert(fc.property(clusters, law), { ...runs(200, usualRuns), examples: [[nearLimit]] });
+    fc.assert(fc.property(clusters, law), { ...costlyRuns(200, usualRuns), examples: [[nearLimit]] });
   };
 }
 
@@ -191,6 +191,6 @@ describe('a count', () => {
           quickSize(descriptionOf(after), { language }).outcome.conditions.filter(isLackOfCapacity),
           [],
         );
-    }, 1),
+    }, 2),
   );
 });

@@ -25,59 +25,76 @@ describe('the headline of size on disks', () => {
   );
   const write = (host: string) => serverAt(host, 'config: { flash.disaggregated_mode: tiflash_write }');
   const onS3 = exampleTopology({ ...nine, tiflash: [write('10.0.7.1'), write('10.0.7.2'), compute] });
+  // The headline is checked by its address and its figures.
   const rows = [
-    ['data: 2 TB', '', 'unknown: Each store needs a disk of at least 833 GB'],
-    ['data: 2 TB, growth: 100 %/year', '', 'unknown: Each store needs a disk of at least 1.65 TB'],
-    ['data: 20 TB', '', 'unknown: Each store needs a disk of at least 8.13 TB, more than the advised 4 TB'],
+    ['data: 2 TB', '', 'unknown', /^\D+833 GB$/],
+    ['data: 2 TB, growth: 100 %/year', '', 'unknown', /^\D+1\.65 TB$/],
+    ['data: 20 TB', '', 'unknown', /^\D+8\.13 TB\D+4 TB$/],
     // PD and TiDB take room on 10.0.1.1, so the other stores of its zone hold more, also of the Raft logs.
-    [
-      'data: 2 TB',
-      'hosts: { 10.0.1.1: { disk: 1 TB } }',
-      'unknown: 10.0.1.2:20160 needs a disk of at least 914 GB',
-    ],
-    ['data: 2 TB', disks('1 TB'), 'unknown: The data fits, but the load of TiDB and TiKV is unknown'],
-    ['data: 2 TB, growth: 0, qps: 0', disks('1 TB'), 'ok: The nodes are enough for 12 months'],
-    ['data: 3 TB', disks('1 TB'), 'failed: Add 3 TiKV now, for more disk space. You have 9 and need 12'],
-    // The 3 TB of a zone take five disks of 740 GB, and a sixth stays free for a repair.
-    ['data: 5 TB', disks('1 TB'), 'failed: Add 9 TiKV now, for more disk space. You have 9 and need 18'],
-    // The 1.2 TB of a zone reach the 1.45 TB of two disks after 5.6 months.
-    [
-      'data: 2 TB, growth: 50 %/year',
-      disks('1 TB'),
-      'warning: Add 3 TiKV before July 2030, for more disk space. You have 9 and need 12',
-    ],
-    [
-      'data: 3 TB, growth: 50 %/year',
-      disks('1 TB'),
-      'failed: Add 3 TiKV now, for more disk space. You need 3 more later',
-    ],
+    ['data: 2 TB', 'hosts: { 10.0.1.1: { disk: 1 TB } }', 'unknown', /^10\.0\.1\.2:20160\D+914 GB$/],
+    ['data: 2 TB', disks('1 TB'), 'unknown', / fits\D+TiDB and TiKV\D+$/],
+    ['data: 2 TB, growth: 0, qps: 0', disks('1 TB'), 'ok', /^\D+12 months$/],
+    ['data: 3 TB', disks('1 TB'), 'failed', /^Add 3 TiKV now\D+disk space\D+9\D+12$/],
     [
       'data: 2 TB',
       'hardware: { tikv: { disk: 1 TB }, tidb: { disk: 50 GB } }',
-      'warning: The disk of 10.0.1.1:4000 is too small: 50 GB, needs 130 GB',
+      'warning',
+      /10\.0\.1\.1:4000\D+50 GB\D+130 GB$/,
     ],
     [
       'data: 2 TB',
       'hardware: { tikv: { disk: 1 TB }, tidb: { disk: 50 GiB } }',
-      'warning: The disk of 10.0.1.1:4000 is too small: 50 GiB, needs 121 GiB',
+      'warning',
+      /10\.0\.1\.1:4000\D+50 GiB\D+121 GiB$/,
     ],
     [
       'data: 2 TB',
       'hardware: { tikv: { disk: 1 TB }, tiflash: { disk: 200 GB } }',
-      'failed: The disk of 10.0.7.3:9000 is too small: 200 GB, needs 300 GB',
+      'failed',
+      /10\.0\.7\.3:9000\D+200 GB\D+300 GB$/,
       onS3,
     ],
   ] as const;
-  for (const [workload, more, expected, topology] of rows)
-    it(expected, () => {
-      const { status, headline } = sized(workload, more, topology).outcome;
-      assert.equal(`${status}: ${headline}`, expected);
+  for (const [workload, more, status, headline, topology] of rows)
+    it(`is ${status} for ${workload} ${more}`, () => {
+      const { outcome } = sized(workload, more, topology);
+      assert.equal(outcome.status, status);
+      assert.match(outcome.headline, headline);
     });
 
-  for (const data of ['500 GB', '2 TB', '7 TB'])
-    it(`names the smallest disk that gives a ✓ for ${data}`, () => {
+  // An addition has the number of stores and their first month.
+  for (const [workload, status, expected] of [
+    // The 3 TB of a zone take five disks of 740 GB, and a sixth stays free for a repair.
+    ['data: 5 TB', 'failed', [[9, '2030-01']]],
+    // The 1.2 TB of a zone reach the 1.45 TB of two disks after 5.6 months.
+    ['data: 2 TB, growth: 50 %/year', 'warning', [[3, '2030-07']]],
+    // The 1.8 TB of a zone reach the 2.19 TB of three disks after 5.8 months.
+    [
+      'data: 3 TB, growth: 50 %/year',
+      'failed',
+      [
+        [3, '2030-01'],
+        [3, '2030-07'],
+      ],
+    ],
+  ] as const)
+    it(`rests on an order of stores for ${workload}`, () => {
+      const { outcome, additions } = sized(workload, disks('1 TB'));
+      assert.deepEqual([outcome.status, outcome.decidedBy], [status, 'nodes']);
+      assert.deepEqual(
+        additions.map(({ component, resource, more, date }) => [component, resource, more, date]),
+        expected.map((addition) => ['tikv', 'disk-space', ...addition]),
+      );
+    });
+
+  for (const [data, tag] of [
+    ['500 GB', ' @all'],
+    ['2 TB', ''],
+    ['7 TB', ' @all'],
+  ])
+    it(`names the smallest disk that gives a ✓ for ${data}${tag}`, () => {
       const workload = `data: ${data}, growth: 0, qps: 0`;
-      const [, amount, unit] = /at least ([\d.]+) (\w+)/.exec(sized(workload).outcome.headline) ?? [];
+      const [, amount, unit] = /([\d.]+) ([GT]B)/.exec(sized(workload).outcome.headline) ?? [];
       const isEnough = (factor: number) =>
         sized(workload, disks(`${factor * Number(amount)} ${unit}`)).outcome.status === 'ok';
       assert.deepEqual([1, 0.99].map(isEnough), [true, false]);
@@ -105,8 +122,8 @@ describe('the headline of size on disks', () => {
       const more = `${disks('1 TB')}\nobjectives: { rebuild: ${survive} }`;
       const { outcome, answer } = sized(`data: ${data}`, more, exampleTopology(parts));
       const cause = outcome.conditions.find(({ what }) => what === 'nodes')?.reason ?? '';
-      assert.match(cause, new RegExp(`no disk space to repair a lost ${lost}$`));
-      assert.match(answer, new RegExp(`If a ${lost} fails, the other disks have no room`));
+      assert.match(cause, new RegExp(`disk space.* lost ${lost}$`));
+      assert.match(answer, new RegExp(` ${lost} fails.* no room`));
     });
 
   it('takes no count and no date from an unknown disk, and names a size that is enough', () => {

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/command';
 
 const clusters = fc.record({
@@ -15,6 +15,17 @@ const clusters = fc.record({
 });
 
 type Drawn = typeof clusters extends fc.Arbitrary<infer One> ? One : never;
+
+const small: Drawn = {
+  zones: [2, 2, 2],
+  tidb: 3,
+  cores: 16,
+  diskGb: 2000,
+  survive: 'host',
+  isMeasured: false,
+  data: 2e12,
+  qps: 1000,
+};
 
 /** Sizes the cluster for today. The measurements are those of the drawn workload, scaled as *What if* scales them. */
 function sized(drawn: Drawn, { data, qps }: Pick<Drawn, 'data' | 'qps'> = drawn) {
@@ -59,6 +70,13 @@ describe('the most data and QPS of a cluster', () => {
       };
       if (most.mid > 0) assert.deepEqual([isShort(0.97), isShort(1.03)], [false, true]);
     });
-    fc.assert(property, { ...runs(25, 3), endOnFailure: true });
+    fc.assert(property, {
+      ...costlyRuns(25, 3),
+      endOnFailure: true,
+      examples: [
+        [small, 'data'],
+        [small, 'qps'],
+      ],
+    });
   }).timeout(0);
 });

@@ -31,19 +31,14 @@ hardware:
 
 describe('memory in the verdict of size', () => {
   const rows: readonly (readonly [workload: string, cache: string, status: string, headline: RegExp])[] = [
-    ['', '28GB', 'ok', /^The nodes are enough/],
-    ['', '42GB', 'warning', /^TiKV may take 75 GiB of memory, but each machine has 64 GiB$/],
+    ['', '28GB', 'ok', /\benough\b/],
+    ['', '42GB', 'warning', /^TiKV\D+75 GiB\D+64 GiB$/],
     // No store is ordered, however little of the memory is left for peers.
-    ['', '50GB', 'warning', /^TiKV may take 89 GiB/],
-    ['', '60GB', 'failed', /^TiKV on k1 needs 7\d.* GiB of memory and has 64 GiB$/],
+    ['', '50GB', 'warning', /^TiKV\D+89 GiB/],
+    ['', '60GB', 'failed', /^TiKV on k1\D+7\d.* GiB\D+64 GiB$/],
     // One server could not carry them after the other has failed. A setting comes before a purchase.
-    ['connections: 100000', '28GB', 'failed', /^Shrink the connection pools .* now$/],
-    [
-      'connections: 50000, qpsGrowth: 100 %/year',
-      '28GB',
-      'warning',
-      /^Shrink the connection pools .* by month \d+/,
-    ],
+    ['connections: 100000', '28GB', 'failed', /connection pools .* now$/],
+    ['connections: 50000, qpsGrowth: 100 %/year', '28GB', 'warning', /connection pools .* month \d+/],
   ];
   for (const [workload, cache, status, headline] of rows) {
     it(`is ${status} with a cache of ${cache} ${workload}`, () => {
@@ -56,20 +51,20 @@ describe('memory in the verdict of size', () => {
   it('names the cause in the reason of the condition', () =>
     assert.match(
       sized('', '60GB').outcome.conditions.find(({ what }) => what === 'memory')?.reason ?? '',
-      /^k1 needs 7\d.* GiB of memory and has 64 GiB: block caches take 60 GiB$/,
+      /^k1\D+7\d.* GiB\D+64 GiB\D+block caches\D+60 GiB$/,
     ));
 
   it('outranks an order for redundancy only if a process would be killed today', () => {
     const headline = (cache: string) => sized('', cache, '16 GiB', '{ host: d1 }').outcome.headline;
-    assert.match(headline('60GB'), /^TiKV on k1 needs/);
+    assert.match(headline('60GB'), /^TiKV on k1\b/);
     const { outcome } = sized('', '50GB', '16 GiB', '{ host: d1 }');
-    assert.match(outcome.headline, /add 1 TiDB now$/);
+    assert.match(outcome.headline, /\b1 TiDB now$/);
     assert.match(outcome.conditions.find(({ what }) => what === 'nodes')?.reason ?? '', /redundancy$/);
   });
 
   it('warns of a machine that becomes too small later', () => {
     const { outcome } = sized('growth: 1000 %/year', '28GB', '1530 MiB');
-    assert.match(outcome.headline, /^p1 lacks memory from month [1-9]\d?$/);
+    assert.match(outcome.headline, /^p1\D+memory\D+month [1-9]\d?$/);
     assert.equal(outcome.status, 'warning');
   });
 

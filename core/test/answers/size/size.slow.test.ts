@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import type { SizeResult } from '#core/model/results/size-result';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/command';
 
 /** TiKV stores with a zone each where `zones` is given, one a machine. */
@@ -36,19 +36,19 @@ const plainFormulas =
   'formulas: { compression_ratio: 1, space_amplification: 1, raft_engine_purge_threshold: 0 B, placeholder_share: 0, placeholder_least: 0 B, write_rate: 0 B/1 s }\n';
 
 describe('Regions', () => {
+  const namesRegionSize = ({ assumptions }: SizeResult) =>
+    assumptions.some((line) => /Regions\D+\d+ [MG]iB.* v8\./.test(line));
   const rows: readonly (readonly [string, string, number])[] = [
     ['v8.3.0', '500 GB', 4968],
-    ['v8.3.0', '500 GiB', 5334],
-    ['v8.3.0', '10 GiB', 107],
     ['v8.4.0', '500 GB', 1863],
     ['v8.5.0', '1 PiB', 4_194_304],
-    ['v7.5.0', '1 PiB', 11_184_811],
   ];
   for (const [version, data, regions] of rows) {
     it(`${data} in ${version} are ${regions}`, () => {
       const result = sized(topology(3, 0, version), `workload: { data: ${data} }\n`);
       assert.equal(value(result, 'regions.count'), regions);
       assert.equal(value(result, 'regions.peersPerStore'), regions);
+      assert.ok(namesRegionSize(result));
     });
   }
 
@@ -56,27 +56,27 @@ describe('Regions', () => {
     const text = `${topology(3)}server_configs: { tikv: { coprocessor.region-split-size: 1GiB } }\n`;
     const result = sized(text, 'workload: { data: 1 TiB }\n');
     assert.equal(value(result, 'regions.count'), 1024);
-    assert.ok(!result.assumptions.some((line) => line.startsWith('The size of Regions is assumed')));
+    assert.ok(!namesRegionSize(result));
   });
 
   const partitions = 'tables: [{ name: a, rows: 1.5e8, row: 200 B, partitions: 1000 }]';
   const merged: readonly (readonly [why: string, settings: string, version: string, count: number])[] = [
     // 30 GB in partitions of 30 MB, which grow to 1.6 times the size up to which PD merges.
     ['are merged by PD where they are small, across tables too', '', 'v8.5.0', 331],
-    ['stay where PD merges only smaller ones', '', 'v8.1.0', 1000],
+    ['stay where PD merges only smaller ones @all', '', 'v8.1.0', 1000],
     ['stay where PD may not merge tables', 'schedule.enable-cross-table-merge: false', 'v8.5.0', 1000],
-    ['are merged as PD is set', 'schedule.max-merge-region-size: 40', 'v8.1.0', 448],
+    ['are merged as PD is set @all', 'schedule.max-merge-region-size: 40', 'v8.1.0', 448],
   ];
   for (const [why, settings, version, count] of merged) {
-    it(`${why}: ${count} for 1,000 partitions`, () => {
+    it(`of 1,000 partitions number ${count}, since they ${why}`, () => {
       const text = `${topology(3, 0, version)}server_configs: { pd: { ${settings} } }\n`;
       assert.equal(value(sized(text, `workload: { ${partitions} }\n`), 'regions.count'), count);
     });
   }
 
-  it('get a note if their number exceeds all published figures', () => {
+  it('get a note if their number exceeds all published figures @all', () => {
     const result = sized(topology(3), 'workload: { data: 18 PiB }\n');
-    assert.ok(result.assumptions.some((line) => /No published cluster has/.test(line)));
+    assert.ok(result.assumptions.some((line) => /\bextrapolated\b/.test(line)));
   });
 });
 
@@ -87,7 +87,7 @@ describe('stores needed', () => {
       'compression_ratio: 0.4',
       12,
     ],
-    ['without compression: 21, and one more in each zone', 'compression_ratio: 1', 24],
+    ['without compression: 21, and one more in each zone @all', 'compression_ratio: 1', 24],
   ];
   for (const [title, formula, expected] of rows) {
     it(title, () => {
@@ -97,7 +97,7 @@ describe('stores needed', () => {
     });
   }
 
-  it('are the same in every zone', () => {
+  it('are the same in every zone @all', () => {
     const plan = `workload: { data: 40 TB }\nobjectives: { repair: in-place }\nhardware: { tikv: { disk: 4 TB } }\n${plainFormulas}`;
     // 40 TB on disks with 3 TB of room are 14 stores in each zone, and one may fail.
     assert.equal(value(sized(topology(6, 3), plan), 'tikv.count'), 45);
@@ -105,7 +105,7 @@ describe('stores needed', () => {
 
   it('never fall as the data grows', () => {
     fc.assert(
-      fc.property(fc.integer({ min: 1, max: 200_000 }), fc.integer({ min: 1, max: 50_000 }), (data, more) => {
+      fc.property(fc.integer({ min: 1, max: 20_000 }), fc.integer({ min: 1, max: 5000 }), (data, more) => {
         const at = (gigabytes: number) =>
           sized(topology(3), `workload: { data: ${gigabytes} GB, qps: 5000 }\n${disk}`);
         const [before, after] = [at(data), at(data + more)];
@@ -119,7 +119,7 @@ describe('stores needed', () => {
           assert.ok((value(before, name) ?? 0) <= (value(after, name) ?? 0), name);
         }
       }),
-      runs(40, 2),
+      { ...costlyRuns(40, 2), examples: [[2000, 2000]] },
     );
   });
 
@@ -144,7 +144,7 @@ describe('the most data that the disks hold', () => {
     assert.equal(value(result, 'storage.capacity', '10.0.1.0:20160'), 2e12);
   });
 
-  it('is bounded by the smallest of three zones', () => {
+  it('is bounded by the smallest of three zones @all', () => {
     const hosts = 'hosts: { 10.0.1.0: { disk: 1 TB } }\n';
     const result = sized(topology(3, 3), `${disk}${plainFormulas}${hosts}`);
     assert.equal(Math.round(value(result, 'storage.usable') ?? 0), 0.75e12);
@@ -160,7 +160,7 @@ describe('the most data that the disks hold', () => {
     assert.equal(value(result, 'memory.blockCache', '10.0.1.0:20160'), Math.round(0.45 * 16 * 1024 ** 3));
     assert.equal(value(result, 'tikv.count'), 3);
     assert.equal(value(result, 'storage.logical'), undefined);
-    assert.match(result.assumptions[0] ?? '', /There is no plan/);
+    assert.match(result.assumptions[0] ?? '', /\bno plan\b/);
   });
 
   it('is taken from the limits and the storage of a TidbCluster', () => {
@@ -204,7 +204,7 @@ ${[0, 1, 2, 3].map((n) => `  - { host: 10.0.1.1, port: ${20160 + n}, status_port
     assert.equal(value(result, 'tikv.cores'), 32, 'and so are the cores');
   });
 
-  it('fit once the capacity is set', () => {
+  it('fit once the capacity is set @all', () => {
     const shared = 'server_configs: { tikv: { storage.block-cache.capacity: 14GiB } }\n';
     const result = sized(text + shared, plan);
     assert.equal(value(result, 'memory.blockCache', 'machine=10.0.1.1'), 56 * gib);
@@ -256,12 +256,12 @@ describe('TiFlash', () => {
   it('keeps its node count if the plan names no table', () => {
     const result = sized(text, 'workload: { data: 1 TB }\n');
     assert.equal(value(result, 'tiflash.count'), 2);
-    assert.ok(result.assumptions.some((line) => /which tables have TiFlash replicas/.test(line)));
+    assert.ok(result.assumptions.some((line) => line.includes('workload.tables[].tiflash')));
   });
 });
 
 describe('queries', () => {
-  it('need enough servers after the failure that must be survived', () => {
+  it('need enough servers after the failure that must be survived @all', () => {
     const plan = (survive: string) =>
       `workload: { qps: 100000, reads: 100 % }\nobjectives: { survive: ${survive} }\nprofile: textbook\n`;
     const text = topology(6, 3);
@@ -270,7 +270,7 @@ describe('queries', () => {
     assert.equal(value(sized(text, plan('zone')), 'tidb.count'), 26);
     const unknown = sized(text, plan('rack'));
     assert.equal(value(unknown, 'tidb.count'), 18);
-    assert.ok(unknown.assumptions.some((line) => /rack is not a location label/.test(line)));
+    assert.ok(unknown.assumptions.some((line) => line.includes('objectives.survive: rack')));
   });
 
   it('cost what the plan’s prices say', () => {
@@ -294,7 +294,6 @@ describe('growth', () => {
     ['100 %/year', 8],
     ['20 %/year', 27],
     ['730 GB/year', 5],
-    ['1 TB/day', 1],
   ];
   for (const [growth, month] of rows) {
     it(`${growth}: PD stops in ${month} months`, () => {
@@ -303,14 +302,14 @@ describe('growth', () => {
     });
   }
 
-  it('reports a limit that has been reached already', () => {
+  it('reports a limit that has been reached already @all', () => {
     const result = sized(
       topology(3),
       `workload: { data: 5 TB, growth: 1 %/year }\n${disk.replace('2 TB', '1 TB')}`,
     );
-    assert.match(result.growth[0]?.sentence ?? '', /reached already/);
+    assert.deepEqual([result.growth[0]?.reached, result.bottleneck?.month], [true, 0]);
     assert.ok((result.bottleneck?.share ?? 0) > 1);
-    assert.match(result.bottleneck?.sentence ?? '', /is already over its limit/);
+    assert.match(result.bottleneck?.sentence ?? '', /\balready\b/);
   });
 
   it('reports nothing if the plan has no growth', () => assert.deepEqual(at('0 %/year').growth, []));

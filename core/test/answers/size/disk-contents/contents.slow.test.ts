@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
-import { sizeLazily as size } from '#core/commands';
 import { why } from '#core/index';
 import { whySummary } from '#core/present/summaries/why';
+import { size } from '../../../lazy-size/library';
 
 /** The percentages of a disk that TiKV's data and other files take. */
 type Use = readonly [data: number, other: number];
@@ -47,10 +47,16 @@ function planned(count: number, plan: string, settings = '') {
   return [topology(count, settings), { path: 'topology.plan.yaml', text }];
 }
 
+function sizeOf(files: Parameters<typeof size>[0]) {
+  const answer = size(files);
+  assert.ok(answer.ok);
+  return answer.result;
+}
+
 function answersTo(files: Parameters<typeof size>[0]) {
-  const [sized, explained] = [size(files, { language: 'en' }), why(files, {})];
-  assert.ok(sized.ok && explained.ok);
-  return { sized: sized.result, explained: explained.result };
+  const explained = why(files, {});
+  assert.ok(explained.ok);
+  return { sized: sizeOf(files), explained: explained.result };
 }
 
 const lastCommands = (steps: readonly { readonly commands: readonly string[] }[] = []) =>
@@ -58,21 +64,17 @@ const lastCommands = (steps: readonly { readonly commands: readonly string[] }[]
 
 describe('what fills the disks', () => {
   // Three stores repair nothing and may fill to 80 %. Six must leave room for one of them: 80 % × 5/6 = 66 %.
-  for (const [uses, headline, isEnough] of [
-    [alike(3, [38, 47]), 'The disks are 85 % full, but TiKV’s data takes only 38 %', true],
-    [alike(3, [70, 15]), 'The disks are 85 % full, but TiKV’s data takes only 70 %', true],
-    [alike(6, [20, 70]), 'The disks are 90 % full, but TiKV’s data takes only 20 %', true],
-    [alike(6, [70, 15]), 'The disks are 85 % full, but TiKV’s data takes only 70 %', false],
-    [
-      [[30, 54], ...alike(5, [84, 1])],
-      'The disk of 10.0.1.11:20160 is 84 % full, but TiKV’s data takes only 30 %',
-      false,
-    ],
-  ] as const satisfies readonly (readonly [readonly Use[], string, boolean])[]) {
-    it(`names the other files first on ${uses.length} disks at ${[...new Set(uses.map(String))].join(' and ')} %`, () => {
+  for (const [uses, figures, isEnough, tag] of [
+    [alike(3, [38, 47]), /^\D+85 %\D+ only 38 %$/, true, ''],
+    [alike(6, [20, 70]), /^\D+90 %\D+ only 20 %$/, true, ' @all'],
+    [alike(6, [70, 15]), /^\D+85 %\D+ only 70 %$/, false, ''],
+    [[[30, 54], ...alike(5, [84, 1])], /^\D+10\.0\.1\.11:20160\D+84 %\D+ only 30 %$/, false, ' @all'],
+  ] as const satisfies readonly (readonly [readonly Use[], RegExp, boolean, string])[]) {
+    it(`names the other files first on ${uses.length} disks at ${[...new Set(uses.map(String))].join(' and ')} %${tag}`, () => {
       const { sized, explained } = answersTo(dumped(uses));
       assert.deepEqual(sized.diskContents, explained.diskContents);
-      assert.equal(explained.outcome.headline, headline);
+      const { headline } = explained.outcome;
+      assert.match(headline, figures);
       assert.deepEqual(lastCommands(explained.next), ['du', 'scale-out', 'service-gc-safepoint']);
       assert.equal(sized.outcome.status, 'failed');
       assert.equal(sized.diskContents?.withoutOtherFiles?.isEnough, isEnough);
@@ -81,14 +83,14 @@ describe('what fills the disks', () => {
     });
   }
 
-  for (const [count, data] of [
-    [3, 78],
-    [3, 81],
-    [6, 62],
-    [6, 70],
+  for (const [count, data, tag] of [
+    [3, 78, ''],
+    [3, 81, ''],
+    [6, 62, ' @all'],
+    [6, 70, ' @all'],
   ] as const) {
-    it(`says what size answers once the files are gone, for ${count} stores with ${data} % of data`, () => {
-      const [before, after] = [12, 0].map((other) => answersTo(dumped(alike(count, [data, other]))).sized);
+    it(`says what size answers once the files are gone, for ${count} stores with ${data} % of data${tag}`, () => {
+      const [before, after] = [12, 0].map((other) => sizeOf(dumped(alike(count, [data, other]))));
       const need = after?.needs.find(({ component }) => component === 'tikv');
       const { isEnough, count: needed } = before?.diskContents?.withoutOtherFiles ?? {};
       assert.deepEqual([isEnough, needed], need?.short ? [false, need.count.mid] : [true, count]);
@@ -98,7 +100,7 @@ describe('what fills the disks', () => {
   it('keeps the order first if the data fills the disks, and lists the causes that are unseen', () => {
     const { sized, explained } = answersTo(dumped(alike(3, [83, 2])));
     assert.match(sized.outcome.headline, /^Add \d TiKV/);
-    assert.equal(sized.diskContents?.seen, 'The disks are 85 % full, and TiKV’s data takes 83 %');
+    assert.match(sized.diskContents?.seen ?? '', /^(?!.*only)\D+85 %\D+83 %$/);
     assert.deepEqual(lastCommands(explained.next), ['scale-out', 'service-gc-safepoint']);
     assert.deepEqual(
       explained.symptoms?.[0]?.causes.map(({ id, status }) => `${id} ${status}`),
@@ -117,7 +119,7 @@ describe('what fills the disks', () => {
     ['a size on disk', planned(3, 'workload: { sizeOnDisk: 2550 GiB }')],
   ] as const) {
     it(`claims nothing about other files for ${input}, and says how to see them`, () => {
-      const { otherFiles, seen, next } = answersTo(files).sized.diskContents ?? {};
+      const { otherFiles, seen, next } = sizeOf(files).diskContents ?? {};
       assert.deepEqual([otherFiles, seen], ['unseen', undefined]);
       assert.deepEqual(lastCommands(next), ['du', 'service-gc-safepoint']);
     });
@@ -134,7 +136,7 @@ describe('what fills the disks', () => {
   });
 
   it('has nothing to look for in an estimate', () => {
-    const { next, unseen } = answersTo(planned(3, 'workload: { data: 5 TB }')).sized.diskContents ?? {};
+    const { next, unseen } = sizeOf(planned(3, 'workload: { data: 5 TB }')).diskContents ?? {};
     assert.deepEqual([next, unseen], [[], undefined]);
   });
 
@@ -143,7 +145,7 @@ describe('what fills the disks', () => {
     assert.deepEqual([sized.diskContents, explained.diskContents], [undefined, undefined]);
   });
 
-  it('answers alike whether the other files come from the plan file or from pd-ctl', () => {
+  it('answers alike whether the other files come from the plan file or from pd-ctl @all', () => {
     const observed = 'observed: { storeUsed: 380 GiB, otherFiles: 470 GiB, nodes: { tikv: 6 } }';
     const [stated, measured] = [planned(6, observed), dumped(alike(6, [38, 47]))].map((files) => {
       const { sized, explained } = answersTo(files);
@@ -159,9 +161,9 @@ describe('what fills the disks', () => {
 
   it('puts the stated files only on the stores that were measured, so that the ordered stores are enough', () => {
     const observed = 'observed: { storeUsed: 380 GiB, otherFiles: 470 GiB, nodes: { tikv: 6 } }';
-    const needed = answersTo(planned(6, observed)).sized.needs[0]?.count.mid ?? 0;
+    const needed = sizeOf(planned(6, observed)).needs[0]?.count.mid ?? 0;
     assert.ok(needed > 6);
-    assert.equal(answersTo(planned(needed, observed)).sized.diskContents, undefined);
+    assert.equal(sizeOf(planned(needed, observed)).diskContents, undefined);
   });
 
   for (const [settings, plan, named] of [
@@ -181,7 +183,7 @@ describe('what fills the disks', () => {
     ],
   ] as const) {
     it(`names ${named[0] ?? 'no setting'} with {${settings}}`, () => {
-      const { sized } = answersTo(planned(3, `workload: { data: 3 TB }\n${plan}`, settings));
+      const sized = sizeOf(planned(3, `workload: { data: 3 TB }\n${plan}`, settings));
       assert.deepEqual(
         sized.diskContents?.settings.map(({ part, key }) => `${part} ${key}`),
         named,

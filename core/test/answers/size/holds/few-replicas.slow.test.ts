@@ -47,7 +47,7 @@ describe('the room for a repair with few replicas', () => {
       it(`lets ${replicas} replicas fill ${disks} disks with the repair ${repair}`, () => {
         const { holds, outcome } = resultOf(size(filesOf(replicas, { objectives: { repair } })));
         assert.ok(Math.abs((holds?.usedBytes ?? 0) / (disks * 0.74e12) - 1) < 0.02);
-        assert.equal(/PD rebuilds|room to rebuild/.test(JSON.stringify(holds)), isRebuilt);
+        assert.equal(/PD rebuilds|to rebuild/.test(JSON.stringify(holds)), isRebuilt);
         assert.equal(outcome.status === 'failed', !isRebuilt);
       });
 
@@ -97,6 +97,6 @@ describe('the room for a repair with few replicas', () => {
   it('is kept if only some data has too few voters, without promising to rebuild all of it', () => {
     const text = 'CREATE PLACEMENT POLICY two FOLLOWERS=1; CREATE TABLE t (id INT) PLACEMENT POLICY=two;';
     const { holds } = resultOf(size([...filesOf(3), { path: 'policies.sql', text }]));
-    assert.match(holds?.fills?.rows[0]?.effect ?? '', /Regions that keep a quorum/);
+    assert.match(holds?.fills?.rows[0]?.effect ?? '', /\bquorum\b/);
   });
 });

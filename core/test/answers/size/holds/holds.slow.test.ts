@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { stringify } from 'yaml';
 import type { SizeCommandOptions } from '#core/commands/size';
 import type { InputFile } from '#core/workspace/files';
-import { runs } from '../../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../../tools/mocha/runs';
 import { size } from '../../../lazy-size/command';
 import { bareFiles, bareFilesOf, usualBare } from '../../agreement/bare';
 
@@ -48,19 +48,19 @@ describe('size of a bare cluster', () => {
           assert.ok(Math.abs(redone(sum) - 1) < 0.015, sum);
         assert.ok(needs.every((need) => !('raisedFrom' in need)));
       }),
-      runs(100, 4),
+      { ...costlyRuns(100, 4), examples: [[bareFilesOf(usualBare)]] },
     );
   });
 
   // 2 TB take 1.14 TB on each of three stores, and 1.5 TiB is the next size.
-  for (const [volume, count, headline] of [
-    ['100Gi', 3, 'Grow the 3 TiKV disks to 1.5 TiB now'],
-    ['1Gi', 3, 'Grow the 3 TiKV disks to 1.5 TiB now'],
-    ['1Gi', 1, 'Grow the disk of TiKV to 1.5 TiB and add 2 TiKV, 1 TiDB and 2 PD now'],
+  for (const [volume, count, headline, tag] of [
+    ['100Gi', 3, /^\D+3 TiKV\D+1\.5 TiB now$/, ' @all'],
+    ['1Gi', 3, /^\D+3 TiKV\D+1\.5 TiB now$/, ''],
+    ['1Gi', 1, /^\D+1\.5 TiB\D+2 TiKV\D+1 TiDB\D+2 PD now$/, ' @all'],
   ] as const)
-    it(`leads with larger volumes for ${count} of ${volume}`, () => {
+    it(`leads with larger volumes for ${count} of ${volume}${tag}`, () => {
       const counts = { pd: count, tidb: count, tikv: count, tiflash: 0 };
       const files = bareFilesOf({ ...usualBare, platform: 'kubernetes', volume, counts });
-      assert.equal(sized(files, { data: '2TB', qps: '5k' }).outcome.headline, headline);
+      assert.match(sized(files, { data: '2TB', qps: '5k' }).outcome.headline, headline);
     });
 });

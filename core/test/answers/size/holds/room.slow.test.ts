@@ -1,8 +1,11 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { stringify } from 'yaml';
-import { runs } from '../../../../../tools/mocha/runs';
+import { holdsOf } from '#core/answers/size/holds/holds';
+import { render } from '#core/base/messages/message';
+import { costlyRuns } from '../../../../../tools/mocha/runs';
 import { size } from '../../../lazy-size/command';
+import { descriptionOf } from '../../ordinary/clusters';
 
 /** Each inner list is a zone, with the disk of each store in TB. */
 type Zones = readonly (readonly number[])[];
@@ -14,7 +17,7 @@ interface Variant {
   readonly plan?: object;
 }
 
-function sized(
+function filesOf(
   zones: Zones,
   { labels = '[zone, host]', isolation = '', tikv = '', plan = {} }: Variant = {},
 ) {
@@ -33,11 +36,17 @@ tidb_servers: [{ host: 10.0.9.2 }]
 tikv_servers:
 ${stores.map(({ host, labels }) => `  - { host: ${host}, config: { server.labels: { ${labels} } } }`).join('\n')}`;
   const hosts = Object.fromEntries(stores.map(({ host, disk }) => [host, { disk: `${disk} TB` }]));
-  const files = [
+  return [
     { path: 'topology.yaml', text: topology },
     { path: 'topology.plan.yaml', text: stringify({ hosts, objectives: { repair: 'in-place' }, ...plan }) },
   ];
-  const answer = size(files, { language: 'en' });
+}
+
+/** Unlike the field of `size`, this searches only for the limits that a test reads. */
+const held = (zones: Zones, variant?: Variant) => holdsOf(descriptionOf(filesOf(zones, variant)));
+
+function sized(zones: Zones, variant: Variant) {
+  const answer = size(filesOf(zones, variant), { language: 'en' });
   assert.ok(answer.ok);
   return answer.result;
 }
@@ -47,43 +56,36 @@ function assertNear(actual: number | null, expected: number, what: string): void
 }
 
 function assertVerdictTurns(zones: Zones, variant: Variant): void {
-  const { usedBytes, limit } = sized(zones, variant).holds;
+  const { usedBytes } = held(zones, variant);
   const lacksSpace = (factor: number) => {
     const workload = { sizeOnDisk: `${((usedBytes ?? 0) * factor) / 1e9} GB` };
     return sized(zones, { ...variant, plan: { ...variant.plan, workload } }).needs.some(
       ({ component, short, because }) => component === 'tikv' && short && because === 'disk-space',
     );
   };
-  assert.deepEqual([0.98, 1.02].map(lacksSpace), [false, true], `${usedBytes}: ${limit}`);
+  assert.deepEqual([0.98, 1.02].map(lacksSpace), [false, true], `${usedBytes}`);
 }
 
 describe('the room on TiKV’s disks', () => {
   const same = (count: number) => Array.from({ length: count }, () => 2);
   // A disk may be filled to 74 %. The figures are the TB of disk that can be used, with and without room for a repair.
   for (const [zones, variant, usable, withoutRepair, fullest, limit] of [
-    [[[2], [2], [2]], {}, 6, 6, 1, /^Each store already holds all the data/],
-    [
-      [same(3), same(3), same(3)],
-      {},
-      12,
-      18,
-      2 / 3,
-      /rebuilt within its zone, which then has only 2 TiKV left/,
-    ],
-    [[same(4), same(4), same(2)], {}, 6, 12, 1 / 2, /set by zone z3, where .* only 1 TiKV/],
-    [[same(4), same(3), same(3)], {}, 12, 18, 2 / 3, /set by zone z2 and zone z3, where .* only 2 TiKV/],
-    [[same(4)], { labels: '[host]' }, 6, 8, 3 / 4, /the other 3 TiKV must have room/],
-    [[[2], [2]], {}, 4, 4, 1, /^Each store already holds all the data/],
-    [[[2], [2], [1]], {}, 3, 3, 1, /set by zone z3/],
+    [[[2], [2], [2]], {}, 6, 6, 1, /^Each store\b/],
+    [[same(3), same(3), same(3)], {}, 12, 18, 2 / 3, /its zone\D+2 TiKV/],
+    [[same(4), same(4), same(2)], {}, 6, 12, 1 / 2, /^\D+zone z3\D+1 TiKV/],
+    [[same(4), same(3), same(3)], {}, 12, 18, 2 / 3, /^\D+zone z2\D+zone z3\D+2 TiKV/],
+    [[same(4)], { labels: '[host]' }, 6, 8, 3 / 4, /other 3 TiKV/],
+    [[[2], [2]], {}, 4, 4, 1, /^Each store\b/],
+    [[[2], [2], [1]], {}, 3, 3, 1, /^\D+zone z3\D+$/],
     [[same(3), same(3), same(3)], { plan: { objectives: { repair: 'replace' } } }, 18, 18, 1, /fill evenly/],
     [[same(3), same(3), same(3)], { plan: { formulas: { compression_ratio: 0.2 } } }, 12, 18, 2 / 3, /zone/],
   ] as const)
     it(`is ${usable} TB × 74 % for ${JSON.stringify([zones, variant])}`, () => {
-      const { holds } = sized(zones, variant);
+      const holds = held(zones, variant);
       assertNear(holds.usedBytes, usable * 0.74e12, 'usedBytes');
       assertNear(holds.usedBytesWithoutRepair, withoutRepair * 0.74e12, 'usedBytesWithoutRepair');
       assertNear(holds.fill, fullest * 0.74, 'fill');
-      assert.match(holds.limit ?? '', limit);
+      assert.match(render(holds.limit ?? '', 'en'), limit);
     });
 
   it('is the same range in MySQL, whichever measure states the data', () => {
@@ -94,7 +96,7 @@ describe('the room on TiKV’s disks', () => {
       { workload: { sizeOnDisk: '3 TB' } },
       { workload: { data: '4 TB' }, observed: { storeUsed: '300 GB' } },
     ]) {
-      const { low = 0, mid = 0, high = 0 } = sized(zones, { plan }).holds.innodbSize ?? {};
+      const { low = 0, mid = 0, high = 0 } = held(zones, { plan }).innodbSize ?? {};
       assert.ok(Math.abs(mid / (2.96e12 / (0.85 * 0.444)) - 1) < 0.03, `${mid}`);
       assert.ok(low < 0.7 * mid && high > 1.5 * mid, JSON.stringify(plan));
     }
@@ -102,13 +104,13 @@ describe('the room on TiKV’s disks', () => {
 
   // The loss of the last store leaves the first zone with 4 TB. No replica leaves its zone, so a second zone of 4 TB must
   // not be balanced together with it.
-  for (const mixed of [
-    [1, 2, 1, 4],
-    [1, 3, 4],
-  ])
-    it(`is set by the zone ${mixed} alone, and has the same relative range as on equal disks`, () => {
-      const { holds } = sized([mixed, [4], [8]]);
-      assertNear(holds.usedBytes, sized([mixed, [8], [8]]).holds.usedBytes ?? 0, 'usedBytes');
+  for (const [mixed, tag] of [
+    [[1, 2, 1, 4], ''],
+    [[1, 3, 4], ' @all'],
+  ] as const)
+    it(`is set by the zone ${mixed} alone, and has the same relative range as on equal disks${tag}`, () => {
+      const holds = held([mixed, [4], [8]]);
+      assertNear(holds.usedBytes, held([mixed, [8], [8]]).usedBytes ?? 0, 'usedBytes');
       const { low = 0, mid = 0, high = 0 } = holds.innodbSize ?? {};
       assert.ok(low > 0.5 * mid && low < 0.7 * mid && high > 1.5 * mid, `${low} ${mid} ${high}`);
     });
@@ -150,7 +152,7 @@ describe('the room on TiKV’s disks', () => {
           assertVerdictTurns(zones, { labels, isolation, tikv, plan: { objectives: { survive, repair } } }),
       ),
       {
-        ...runs(80, 2),
+        ...costlyRuns(80, 2),
         examples: [
           [
             [
@@ -179,13 +181,9 @@ describe('the price of a repair across zones', () => {
         [2, 2],
       ],
       'host',
-      /fills the other disks in zone z1\. .* replacement in zone z1/,
+      / fills .*zone z1\. .* replacement.* zone z1/,
     ],
-    [
-      [[1], [2, 2], [2, 2], [2, 2]],
-      'zone',
-      /^If zone z[234] stays down, the repair fills the disks in zone z1\. (?!.*replacement)/,
-    ],
+    [[[1], [2, 2], [2, 2], [2, 2]], 'zone', /^\D+zone z[234]\D+ fills \D+zone z1\. (?!.*replacement)/],
   ] as const)
     it(`sends a replacement only to the zone of the lost ${survive}`, () => {
       const plan = { workload: { sizeOnDisk: '3.6 TB' }, objectives: { survive } };

@@ -107,15 +107,15 @@ describe('the remedy for slow disks', () => {
   it('offers the slowest disk that is enough, and names memory as the other way', () => {
     const remedy = sized(`${workload}\n${hardware(8000)}`).remedies.find(({ kind }) => kind === 'machines');
     assert.deepEqual(remedy?.changes, [{ key: 'hardware.tikv.disks.iops', value: 16_000 }]);
-    assert.match(remedy?.drawback ?? '', /A further option is to give each TiKV 256 GiB of memory/);
+    assert.match(remedy?.drawback ?? '', /TiKV\D+256 GiB/);
   });
 });
 
 describe('a size from the documentation', () => {
   const rows: readonly (readonly [cache: string, headline: RegExp])[] = [
-    ['', /, and 64 GB of memory is recommended$/],
+    ['', /\b64 GB\D+recommended$/],
     // A cache of 100 GiB does not fit into the recommended machine, so the next power of two is calculated.
-    ['100GiB', /needs .* and 128 GiB of memory$/],
+    ['100GiB', /^(?!.*recommended).*needs .*\b128 GiB\b/],
   ];
   for (const [cache, headline] of rows)
     it(`is called a need only if it is calculated: cache “${cache}”`, () => {
@@ -127,8 +127,11 @@ describe('a size from the documentation', () => {
     ['32 GB', false],
   ] as const)
     it(`is ${isNamed ? '' : 'not '}named for ${memory} without a workload`, () => {
-      const notes = stated(sized(`hardware: { tikv: { memory: ${memory} } }`, { cache: '' }));
-      assert.equal(/recommends 32 GB even for tests/.test(notes), isNamed);
+      const notes = stated(
+        sized(`hardware: { tikv: { memory: ${memory} } }`, { cache: '' }),
+        'little-memory',
+      );
+      assert.equal(/\b32 GB\b/.test(notes), isNamed);
     });
 });
 

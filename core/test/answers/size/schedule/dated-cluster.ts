@@ -2,12 +2,12 @@
 
 import { strict as assert } from 'node:assert';
 import { addDays } from '#core/base/units/day';
-import { size } from '#core/commands/size';
 import { type Description, describeCluster } from '#core/model/description/describe';
 import type { PurchaseLine } from '#core/model/results/remedy';
 import type { SizeResult } from '#core/model/results/size-result';
 import type { InputFile } from '#core/workspace/files';
 import { openWorkspace } from '#core/workspace/workspace';
+import { size } from '../../../lazy-size/command';
 
 export const asOf = '2027-01-01';
 

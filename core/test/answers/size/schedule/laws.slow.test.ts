@@ -20,24 +20,32 @@ function firstOrder(dated: Dated, day = 0) {
 }
 
 /** `{growth}` stands for the number of the growth, and `{events}` for further events. */
-const clusters: readonly (Dated & { readonly growth: number })[] = [
+const clusters: readonly (Dated & { readonly growth: number; readonly tag?: string })[] = [
   { workload: 'sizeOnDisk: 6 TB, growthOnDisk: {growth} GB/day, events: [{events}]', growth: 13 },
-  { workload: 'sizeOnDisk: 4 TB, growth: {growth} %, events: [{events}]', growth: 70, stores: 3 },
+  {
+    workload: 'sizeOnDisk: 4 TB, growth: {growth} %, events: [{events}]',
+    growth: 70,
+    stores: 3,
+    tag: ' @all',
+  },
   {
     workload: 'innodbSize: 7 TB, qps: 2k, growth: {growth} GB/day, events: [{events}]',
     growth: 20,
     stores: 9,
+    tag: ' @all',
   },
   {
     workload: 'growth: {growth} %, events: [{events}]',
     growth: 45,
     stores: 4,
+    tag: ' @all',
     more: 'observed: { storeUsed: 40 % }',
   },
   {
     workload:
       'sizeOnDisk: 7 TB, growthOnDisk: {growth} GB/day, events: [{ from: 2027-02-01, sizeOnDisk: -2 TB }, {events}]',
     growth: 11,
+    tag: ' @all',
   },
   {
     workload:
@@ -56,7 +64,7 @@ describe('the laws of dates', () => {
     });
     const dated = variant({});
 
-    describe(`${row.stores ?? 6} stores with ${dated.workload}`, () => {
+    describe(`${row.stores ?? 6} stores with ${dated.workload}${row.tag ?? ''}`, () => {
       it('has enough nodes up to its deadline, and too few on the next day and a week later', () => {
         const { component, daysLeft } = firstOrder(dated);
         const isShort = [-1, 0, 1, 7].map((days) => missingOn(dated, daysLeft + days, component) > 0);

@@ -109,8 +109,8 @@ describe('the dated purchases', () => {
       more: 'observed: { storeUsed: 55 % }',
       hasDisks: false,
     });
-    assert.match(result.workload, /grows by 40\s% a year/);
-    assert.match(result.remedies[0]?.reasons?.[0]?.sum ?? '', /^6 equal disks × 55\s% full × 1\.4 /);
+    assert.match(result.workload, /\b40\s% a year/);
+    assert.match(result.remedies[0]?.reasons?.[0]?.sum ?? '', /^6\D+× 55\s%\D+× 1\.4 /);
   });
 
   for (const [today, warns] of [
@@ -121,7 +121,7 @@ describe('the dated purchases', () => {
     it(`${warns ? 'warn' : 'do not warn'} on ${today} that the figures are from a later day`, () => {
       const { warnings = [] } = sized({ workload: 'sizeOnDisk: 1 TB, qps: 1k' }, today);
       assert.equal(
-        warnings.some((text) => text.includes('begins on 1 January 2027')),
+        warnings.some((text) => /asOf\D+1 January 2027/.test(text)),
         warns,
       );
     });
@@ -140,16 +140,17 @@ describe('the dated purchases', () => {
   });
 
   for (const [leadTime, status, text] of [
-    ['10 weeks', 'ok', 'Order 3 TiKV by 26 January 2027. The present nodes last until April 2027.'],
-    ['20 weeks', 'warning', 'Order 3 TiKV now. The present nodes last until April 2027.'],
-    ['1 week', 'ok', undefined],
+    ['10 weeks', 'ok', /\b3 TiKV\D+26 January 2027\D+April 2027/],
+    ['20 weeks', 'warning', /\b3 TiKV now\D+April 2027/],
+    ['1 week', 'ok', /^$/],
   ] as const)
     it(`name a deadline beyond the horizon if a lead time of ${leadTime} reaches into it`, () => {
       const { outcome, laterOrder } = sized({
         workload: steady,
         more: `objectives: { leadTime: ${leadTime}, horizon: 1m }`,
       });
-      assert.deepEqual([outcome.status, laterOrder], [status, text]);
+      assert.equal(outcome.status, status);
+      assert.match(laterOrder ?? '', text);
     });
 
   for (const [qps, isOk] of [
@@ -176,6 +177,6 @@ describe('the dated purchases', () => {
       const marks = result.budgetsToday.map(budgetMark);
       assert.equal(marks.includes('failed'), status === 'failed');
       assert.equal(result.expected?.advice !== undefined, status === 'warning');
-      assert.match(result.expected?.sentence ?? '', new RegExp(`${sizeOnDisk} on disk on 1 January 2027`));
+      assert.match(result.expected?.sentence ?? '', new RegExp(`${sizeOnDisk}\\D+1 January 2027`));
     });
 });

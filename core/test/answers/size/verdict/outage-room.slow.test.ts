@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert';
 import { simulate } from '#core/index';
 import { size } from '../../../lazy-size/library';
 import { assertNear } from '../../../simulator/writes/cluster';
+import { someOf } from '../../some-of';
 
 const hourMs = 3_600_000;
 const uncompressed = 'raft-engine.batch-compression-threshold: 0';
@@ -73,9 +74,10 @@ const firstStore = 'store=10.0.0.1:20160';
 
 describe('the outage that `size` finds room for', () => {
   // The hours follow from the room and the rate. They are left out where an estimate decides.
-  const rows: readonly (readonly [string, Setup, number?, string?])[] = [
+  type Row = readonly [title: string, setup: Setup, hours?: number, failed?: string];
+  const shortest: Row = ['160 GB at 20 MB/s', { observed: 'storeUsed: 790 GB, ingest: 20 MB/s' }, 2.2];
+  const rows: readonly Row[] = [
     ['250 GB at 5 MB/s', {}, 13.9],
-    ['160 GB at 20 MB/s', { observed: 'storeUsed: 790 GB, ingest: 20 MB/s' }, 2.2],
     ['a reserve of 120 GB leaves 180', { tikv: `${uncompressed}, storage.reserve-space: 120000000000` }, 10],
     // Zstandard saves 1 - 690 / 1500 / 1.11 = 59 % of this data, and LZ4 three quarters of that.
     ['LZ4 shrinks the log to 56 %', { tikv: '' }, 24.7],
@@ -103,23 +105,26 @@ describe('the outage that `size` finds room for', () => {
       'zone=z0',
     ],
   ];
-  for (const [title, setup, hours, failed = firstStore] of rows) {
-    it(`passes in a simulation, and a longer one fills a disk: ${title}`, () => {
-      const { fullMs = 0 } = roomOf(setup) ?? {};
+  for (const [title, setup, hours] of [shortest, ...rows])
+    it(`ends after ${hours ?? 'some'} hours: ${title}`, () => {
+      const { fullMs } = roomOf(setup) ?? assert.fail();
       if (hours !== undefined) assertNear(fullMs, hours * hourMs, 0.02);
+    });
+
+  for (const row of [shortest, ...someOf(rows, 3)]) {
+    const [title, setup, , failed = firstStore] = row;
+    it(`passes in a simulation, and a longer one fills a disk: ${title}${row === shortest ? '' : ' @all'}`, () => {
+      const { fullMs } = roomOf(setup) ?? assert.fail();
       const shorter = outageOf(setup, failed, 0.9 * fullMs);
       assert.deepEqual([shorter.writes.fullMs, shorter.verdict.ok], [null, true]);
       const longer = outageOf(setup, failed, 1.2 * fullMs);
       assert.deepEqual([longer.outcome.status, longer.writes.keptLog?.fillsDisk], ['failed', true]);
-      assert.match(longer.outcome.headline, /^The Raft log fills a disk/);
+      assert.match(longer.outcome.headline, /\bRaft log\b/);
     });
   }
 
   it('is rounded down in its sentence', () => {
-    assert.equal(
-      roomOf({})?.sentence,
-      'If one machine stays down, the Raft log fills the other disks in about 13 h.',
-    );
+    assert.match(roomOf({})?.sentence ?? '', /one machine\D+ 13 h\.$/);
   });
 
   const silent: readonly (readonly [string, Setup])[] = [
@@ -134,9 +139,11 @@ describe('the outage that `size` finds room for', () => {
     ['one Region takes all writes', { table: rising, more: 'formulas: { insert_share: 100 % }' }],
     ['PD rebuilds the replicas', { zones: [2, 2, 2], observed: 'storeUsed: 400 GB, ingest: 5 MB/s' }],
   ];
-  for (const [title, setup] of silent) {
-    it(`has no end, also in a simulation of three days, if ${title}`, () => {
-      assert.equal(roomOf(setup), undefined);
+  for (const [title, setup] of silent)
+    it(`has no end if ${title}`, () => assert.equal(roomOf(setup), undefined));
+
+  for (const [title, setup] of someOf(silent, 2)) {
+    it(`has no end in a simulation of three days either, if ${title} @all`, () => {
       assert.equal(outageOf(setup, firstStore, 72 * hourMs).writes.fullMs, null);
     });
   }
