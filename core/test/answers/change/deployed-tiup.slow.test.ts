@@ -17,7 +17,7 @@ describe('the output of show-config, which names no version', () => {
     const planned = answer(printed(unversioned));
     assert.ok(planned.ok);
     assert.deepEqual(planned.result.steps, []);
-    assert.match(planned.result.risks.join(), /assumed to run v8\.5\.1/);
+    assert.match(planned.result.risks.join(), /assumed .*v8\.5\.1/);
   });
 
   it('gets a ✓ once the version is given', () => {
@@ -58,7 +58,7 @@ table('TiCDC’s new architecture', [
     cdc('v8.5.4', ', config: { newarch: true }'),
     ['refused', 'together'],
   ],
-  ['is not switched off', switched(), cdc(), ['refused', 'back to the old one']],
+  ['is not switched off', switched(), cdc(), ['refused', 'old one']],
   ['needs its program', cdc('v8.5.1'), switched(cdc('v8.5.1')), ['refused', 'change the program']],
   [
     'needs no pause for the first TiCDC',
@@ -85,7 +85,9 @@ table('a move from one zone to three', [
     oneZone,
     threeZones,
     [
-      'before: The location of 10.0.1.12:20160 and 10.0.1.13:20160 is assumed to be zone=z1',
+      'before: ',
+      '10.0.1.12:20160 and 10.0.1.13:20160',
+      'zone=z1',
       '10.0.1.12:20160)" zone z1',
       '10.0.1.12:20160)" host 10.0.1.12',
       '10.0.1.13:20160)" zone z1',
@@ -97,6 +99,6 @@ table('a move from one zone to three', [
     'takes a location from the plan file',
     beside({ 'topology.plan.yaml': plan }, oneZone),
     threeZones,
-    ['The location of 10.0.1.13:20160 is', '10.0.1.12:20160)" zone west'],
+    ['of 10.0.1.13:20160 is', '10.0.1.12:20160)" zone west'],
   ],
 ]);

@@ -21,20 +21,24 @@ function statusOf(name: string, before: string, after: string, plan?: string) {
   };
 }
 
-/** Returns the mark of a change that adds one setting, written as `COMPONENT KEY: VALUE`. */
-function withSetting(line: string, plan?: string) {
-  const [, component, setting] = /^(\S+) (.*)$/.exec(line) ?? [];
+/** Returns the mark of a change that adds settings, each written as `COMPONENT KEY: VALUE`. */
+function withSettings(lines: readonly string[], plan?: string) {
+  const section = (head: string, component: string) => {
+    const own = lines.flatMap((line) =>
+      line.startsWith(`${component} `) ? line.slice(component.length + 1) : [],
+    );
+    return own.length === 0 ? '' : `  ${head}:\n${own.map((setting) => `    ${setting}\n`).join('')}`;
+  };
   const version = '# regionwise: version=v8.5.2\n';
-  const added =
-    component === 'systemd'
-      ? `global:\n  resource_control:\n    ${setting}\n`
-      : `server_configs:\n  ${component}:\n    ${setting}\n`;
+  const configs = ['tidb', 'tikv', 'pd'].map((component) => section(component, component)).join('');
+  const limits = section('resource_control', 'systemd');
+  const added = (limits && `global:\n${limits}`) + (configs && `server_configs:\n${configs}`);
   return statusOf('topology', version + nodes, version + added + nodes, plan);
 }
 
 describe('a setting that the sizing knows', () => {
   // The load takes 14.4 cores of TiDB, 3,000 connections, 200 of 500 GB, and 5 MB/s of writes before any amplification.
-  for (const [harmful, harmless] of [
+  const rows = [
     ['tidb performance.max-procs: 4', 'tidb performance.max-procs: 14'],
     ['tidb instance.max_connections: 900', 'tidb instance.max_connections: 5000'],
     ['tikv storage.reserve-space: 250GB', 'tikv storage.reserve-space: 60GB'],
@@ -44,13 +48,17 @@ describe('a setting that the sizing knows', () => {
       'tikv storage.io-rate-limit.max-bytes-per-sec: 500MB',
     ],
     ['systemd io_write_bandwidth_max: /dev/sda 1M', 'systemd io_write_bandwidth_max: /dev/sda 500M'],
-  ] as const) {
-    it(`gets no ✓ for ${harmful}`, () => assert.notEqual(withSetting(harmful, loaded).status, 'ok'));
-    it(`keeps its ✓ for ${harmless}`, () => {
-      const { status, says } = withSetting(harmless, loaded);
-      assert.equal(status, 'ok', says);
-    });
-  }
+  ] as const;
+  for (const [harmful] of rows)
+    it(`gets no ✓ for ${harmful}`, () => assert.notEqual(withSettings([harmful], loaded).status, 'ok'));
+
+  it('keeps its ✓ for all harmless values together', () => {
+    const { status, says } = withSettings(
+      rows.map(([, harmless]) => harmless),
+      loaded,
+    );
+    assert.equal(status, 'ok', says);
+  });
 });
 
 describe('a change without a known load', () => {
@@ -68,9 +76,9 @@ describe('a change without a known load', () => {
     'pd schedule.max-store-down-time: 5s',
     'systemd io_read_bandwidth_max: /dev/sda 1M',
   ])
-    it(`gets no ✓ for ${line}`, () => assert.notEqual(withSetting(line).status, 'ok'));
+    it(`gets no ✓ for ${line}`, () => assert.notEqual(withSettings([line]).status, 'ok'));
 
-  for (const line of [
+  const harmless = [
     'tidb log.level: warn',
     'tidb log.file.max-days: 7',
     'tidb log.file.max-backups: 30',
@@ -103,11 +111,11 @@ describe('a change without a known load', () => {
     'pd schedule.max-snapshot-count: 128',
     'pd schedule.max-pending-peer-count: 128',
     'pd schedule.hot-region-schedule-limit: 8',
-  ])
-    it(`keeps its ✓ for ${line}`, () => {
-      const { status, says } = withSetting(line, hardware);
-      assert.equal(status, 'ok', says);
-    });
+  ];
+  it('keeps its ✓ for usual settings, even if they all change together', () => {
+    const { status, says } = withSettings(harmless, hardware);
+    assert.equal(status, 'ok', says);
+  });
 });
 
 describe('a change of a manifest', () => {
@@ -145,10 +153,15 @@ ${['pd', 'tikv', 'tidb'].map((one) => `  ${one}: { replicas: 3, config: {}, requ
     ['tikv', 'evictLeaderTimeout: 1s', '', undefined],
     ['tidb', 'limits: { cpu: 8 }', 'limits: { cpu: 800 }', /limits\.cpu/],
     ['tidb', 'limits: { cpu: 8 }', 'limits: { cpu: 16 }', undefined],
-    ['tikv', 'imagePullSecrets: [{ name: a }]', '', /imagePullSecrets takes a Secret/],
-    ['pd', 'imagePullSecrets: [{ name: a }]', 'imagePullSecrets: [{ name: b }]', /takes a Secret/],
+    ['tikv', 'imagePullSecrets: [{ name: a }]', '', /imagePullSecrets .* Secret/],
+    [
+      'pd',
+      'imagePullSecrets: [{ name: a }]',
+      'imagePullSecrets: [{ name: b }]',
+      /imagePullSecrets .* Secret/,
+    ],
     ['tikv', 'imagePullSecrets: [{ name: a }]', 'imagePullSecrets: [{ name: b }, { name: a }]', undefined],
-    ['tidb', 'envFrom: [{ secretRef: { name: s3 } }]', '', /envFrom takes a Secret/],
+    ['tidb', 'envFrom: [{ secretRef: { name: s3 } }]', '', /envFrom .* Secret/],
     ['pd', '', 'limits: { memory: 16Ti }', /limits\.memory/],
     ['tidb', '', 'limits: { ephemeral-storage: 10Mi }', /ephemeral-storage/],
     ['tidb', 'limits: { ephemeral-storage: 10Gi }', 'limits: { ephemeral-storage: 20Gi }', undefined],

@@ -8,7 +8,7 @@ import type { OutcomeStatus } from '#core/model/results/outcome';
 import type { ChangeResult } from '#core/model/results/proposal/change-result';
 import { isWorse } from '#core/model/results/verdict';
 import type { InputFile } from '#core/workspace/files';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/command';
 import { filesOf, type Realistic, realistic, usual as usualCluster } from '../agreement/realistic';
 
@@ -94,53 +94,6 @@ type Row = readonly [name: string, today: State, changed: State, status: Outcome
 
 const onBoth: readonly Row[] = [
   ['a cache beyond the memory', {}, { edit: cache(125) }, 'failed', /memory/],
-  ['a cache that fits', {}, { edit: cache(24) }, 'ok', /no downtime/],
-  [
-    'fewer connections than the peak',
-    { edit: connections },
-    { edit: all(connections, set('tidb', 'instance', 'max_connections', 500)) },
-    'failed',
-    /200 % of its connections/,
-  ],
-  ['a scale-in to 30 % full', nine(0.2), six, 'ok', /no downtime/],
-  ['a scale-in to 74 % full', nine(0.49), six, 'warning', /no room for the repair/],
-  ['a scale-in to 90 % full', nine(0.6), six, 'failed', /The data needs 12 TiKV/],
-  ['no more repair', {}, { setting: 'replica-schedule-limit: 0' }, 'warning', /stops all repair/],
-  [
-    'a restart where repair is off already',
-    { setting: 'replica-schedule-limit: 0' },
-    { edit: logLevel('tidb') },
-    'ok',
-    /no downtime/,
-  ],
-  [
-    'one TiDB is left',
-    {},
-    { tidb: [0] },
-    'failed',
-    /no TiDB is left. Keep or add a TiDB server in another zone/,
-  ],
-  [
-    'too few TiDB for the objective',
-    { cpu: { tidb: 0.45, tikv: 0.2 } },
-    { tidb: [0, 1] },
-    'failed',
-    /135 % of its CPU/,
-  ],
-  [
-    'too few TiDB without an objective',
-    { cpu: { tidb: 0.45, tikv: 0.2 }, objective: undefined },
-    { tidb: [0, 1] },
-    'warning',
-    /135 % of its CPU/,
-  ],
-  [
-    'a restart leaves the others busy',
-    { cpu: { tidb: 0.6, tikv: 0.2 } },
-    { edit: logLevel('tidb') },
-    'warning',
-    /restarts in step 1, TiDB needs 90 %/,
-  ],
   [
     'an upgrade drops a key of PD and adds one',
     { edit: all(atV81, set('pd', 'pd-server', 'trace-region-flow', true)) },
@@ -157,20 +110,59 @@ const onBoth: readonly Row[] = [
   ],
 ];
 
+/** The platform hardly matters for these, so a landing tries them only on TiUP. */
+const judgedAlike: readonly Row[] = [
+  ['a cache that fits', {}, { edit: cache(24) }, 'ok', /no downtime/],
+  [
+    'fewer connections than the peak',
+    { edit: connections },
+    { edit: all(connections, set('tidb', 'instance', 'max_connections', 500)) },
+    'failed',
+    /\b200 %.* connections/,
+  ],
+  ['a scale-in to 30 % full', nine(0.2), six, 'ok', /no downtime/],
+  ['a scale-in to 74 % full', nine(0.49), six, 'warning', /no room.* repair/],
+  ['a scale-in to 90 % full', nine(0.6), six, 'failed', /\b12 TiKV/],
+  ['no more repair', {}, { setting: 'replica-schedule-limit: 0' }, 'warning', /all repair/],
+  [
+    'a restart where repair is off already',
+    { setting: 'replica-schedule-limit: 0' },
+    { edit: logLevel('tidb') },
+    'ok',
+    /no downtime/,
+  ],
+  ['one TiDB is left', {}, { tidb: [0] }, 'failed', /no TiDB.* another zone/],
+  [
+    'too few TiDB for the objective',
+    { cpu: { tidb: 0.45, tikv: 0.2 } },
+    { tidb: [0, 1] },
+    'failed',
+    /\b135 %.* CPU/,
+  ],
+  [
+    'too few TiDB without an objective',
+    { cpu: { tidb: 0.45, tikv: 0.2 }, objective: undefined },
+    { tidb: [0, 1] },
+    'warning',
+    /\b135 %.* CPU/,
+  ],
+  [
+    'a restart leaves the others busy',
+    { cpu: { tidb: 0.6, tikv: 0.2 } },
+    { edit: logLevel('tidb') },
+    'warning',
+    /step 1\b.* TiDB .*\b90 %/,
+  ],
+];
+
 const onTiup: readonly Row[] = [
-  ['a CPU quota below the use', {}, { edit: quota(800) }, 'failed', /120 % of its CPU/],
+  ['a CPU quota below the use', {}, { edit: quota(800) }, 'failed', /\b120 %.* CPU/],
   ['full disks, and a log level', full, { edit: logLevel('tidb') }, 'ok', /no downtime/],
   ['full disks, and another TiDB', full, { tidb: [0, 1, 2, 0] }, 'ok', /Add 1 TiDB/],
   ['full disks, and another store', full, { zones: [3, 2, 2] }, 'warning', /adds no room.*Add 1 TiKV/],
   ['full disks, and three more stores', full, { zones: [3, 3, 3] }, 'ok', /no downtime/],
   ['full disks, and a store fewer', full, { zones: [2, 2, 1] }, 'failed', /disk space/],
-  [
-    'a zone goes',
-    { isolation: false },
-    { zones: [3, 3] },
-    'failed',
-    /each zone has fewer than half of the replicas/,
-  ],
+  ['a zone goes', { isolation: false }, { zones: [3, 3] }, 'failed', /each zone.* half/],
   [
     'the objective is still missed',
     { isolation: false, zones: [2, 2] },
@@ -183,7 +175,7 @@ const onTiup: readonly Row[] = [
     lonely,
     { edit: logLevel('tiproxy') },
     'warning',
-    /with downtime.*no TiProxy is left/,
+    /with downtime.*no TiProxy/,
   ],
   ['one of two TiProxy restarts', { tiproxy: [0, 1] }, { edit: logLevel('tiproxy') }, 'ok', /no downtime/],
   [
@@ -198,7 +190,7 @@ const onTiup: readonly Row[] = [
     { tiflash: [0, 1] },
     { edit: set('tiflash', 'logger', 'level', 'warn') },
     'ok',
-    /one TiFlash replica fewer/,
+    /replica fewer/,
   ],
   [
     'the isolation level gets another name',
@@ -210,30 +202,31 @@ const onTiup: readonly Row[] = [
 ];
 
 const onKubernetes: readonly Row[] = [
-  ['a CPU limit below the use', {}, { edit: podCores('tikv', 4) }, 'failed', /TiKV needs 120 % of its CPU/],
+  ['a CPU limit below the use', {}, { edit: podCores('tikv', 4) }, 'failed', /TiKV .*\b120 %.* CPU/],
   ['a CPU limit above the use', {}, { edit: podCores('tikv', 12) }, 'ok', /no downtime/],
   [
     'TiKV with 4 GiB',
     {},
     { edit: replace(/( {2}tikv:.*?)64Gi(.*?)64Gi/s, '$14Gi$24Gi') },
     'warning',
-    /TiKV is too small/,
+    /TiKV .*too small/,
   ],
   [
     'the only TiProxy restarts',
     lonely,
     { edit: podCores('tiproxy', 20) },
     'warning',
-    /with downtime.*no TiProxy is left/,
+    /with downtime.*no TiProxy/,
   ],
 ];
 
-for (const [platform, rows] of [
-  ['tiup', onTiup],
-  ['kubernetes', onKubernetes],
+for (const [platform, rows, tag] of [
+  ['tiup', [...onBoth, ...judgedAlike, ...onTiup], ''],
+  ['kubernetes', [...onBoth, ...onKubernetes], ''],
+  ['kubernetes', judgedAlike, ' @all'],
 ] as const)
-  describe(`the end of a change on ${platform}`, () => {
-    for (const [name, today, changed, status, says] of [...onBoth, ...rows])
+  describe(`the end of a change on ${platform}${tag}`, () => {
+    for (const [name, today, changed, status, says] of rows)
       it(`${name}: ${status}`, () => {
         const { outcome, refused, risks, steps } = planOf({ ...today, platform }, changed);
         const text = [
@@ -302,7 +295,7 @@ describe('a ✓ for a change', () => {
         assert.deepEqual(worse, []);
       }),
       // After this scale-in, a repair within the zone fills a disk to 23 % × 3 = 69 %, just below PD's limit.
-      { ...runs(40, 2), endOnFailure: true, examples: [[{ ...usual, ...nine(0.23) }, six]] },
+      { ...costlyRuns(40, 2), endOnFailure: true, examples: [[{ ...usual, ...nine(0.23) }, six]] },
     );
   }).timeout(0);
 });

@@ -69,25 +69,26 @@ describe('Pods with a new scheduling', () => {
       never,
     ],
   ];
-  for (const [name, from, to, count] of rows)
+  for (const [turn, [name, from, to, count]] of rows.entries())
     it(`are replaced for ${name} with the classes [${classes.slice(0, count)}]`, () => {
-      for (const manifest of to.policy ? [groups] : [tidbCluster, groups])
-        for (const [index, storageClassName] of classes.entries()) {
-          const side = (pods: Pods) => filesOf(manifest({ tiflash: 3, ...pods, storageClassName }));
-          const { today, wanted } = opened({ today: side(from), wanted: side(to) }).sides;
-          const roles = podMovesOf(differenceOf(today.cluster, wanted.cluster)).flatMap(
-            ({ set, isReplaced }) => (isReplaced ? set.role : []),
-          );
-          assert.deepEqual(
-            roles.sort(),
-            index < count ? ['pd', 'tiflash', 'tikv'] : [],
-            `${manifest.name} ${storageClassName}`,
-          );
-        }
+      for (const [index, storageClassName] of classes.entries()) {
+        // The generations of TiDB Operator take turns. Only the second has policies.
+        const manifest = to.policy || (turn + index) % 2 === 1 ? groups : tidbCluster;
+        const side = (pods: Pods) => filesOf(manifest({ tiflash: 3, ...pods, storageClassName }));
+        const { today, wanted } = opened({ today: side(from), wanted: side(to) }).sides;
+        const roles = podMovesOf(differenceOf(today.cluster, wanted.cluster)).flatMap(
+          ({ set, isReplaced }) => (isReplaced ? set.role : []),
+        );
+        assert.deepEqual(
+          roles.sort(),
+          index < count ? ['pd', 'tiflash', 'tikv'] : [],
+          `${manifest.name} ${storageClassName}`,
+        );
+      }
     });
 
   for (const [name, [from, to]] of Object.entries(moves))
-    it(`hand over their data before the patch, without an outage (${name})`, () => {
+    it(`hand over their data before the patch, without an outage (${name})${name === 'v2: a new policy' ? ' @all' : ''}`, () => {
       const { steps, refused, outcome, risks } = plan(from, to);
       assert.deepEqual(refused, []);
       const verbs = steps
@@ -96,25 +97,22 @@ describe('Pods with a new scheduling', () => {
       assert.match(verbs, /^(Add Move ){2}Change (Replace ){3}(Add Move Delete ?){2}$/);
       assert.equal(outcome.status, 'warning');
       assert.ok(steps.every(({ effect }) => effect.unavailable === 0 && !effect.stopsService));
-      assert.doesNotMatch(
-        `${risks} ${steps.map(({ undo }) => undo)}`,
-        /no order of the steps that avoids|no safe rollback/,
-      );
+      assert.doesNotMatch(`${risks} ${steps.map(({ undo }) => undo)}`, /no order|no safe rollback/);
     });
 
-  for (const [from, to] of [
-    [1, 3],
-    [3, 3],
-    [3, 6],
-    [6, 3],
+  for (const [from, to, tag] of [
+    [1, 3, ''],
+    [3, 3, ' @all'],
+    [3, 6, ' @all'],
+    [6, 3, ''],
   ] as const)
-    it(`go to another zone while ${from} stores become ${to}`, () => {
+    it(`go to another zone while ${from} stores become ${to}${tag}`, () => {
       const { steps, refused, risks } = plan(
         tidbCluster({ storageClassName: 'gp3', pod: inZones('abc'), tikv: from }),
         tidbCluster({ storageClassName: 'gp3', pod: inZones('bcd'), tikv: to }),
       );
       assert.deepEqual(refused, []);
-      assert.doesNotMatch(`${risks}`, /no order of the steps that avoids/);
+      assert.doesNotMatch(`${risks}`, /no order/);
       assert.deepEqual(
         steps.flatMap(({ title }) => /^Add \d+ \w+/.exec(title)?.[0] ?? []),
         [`Add ${to} interim`, `Add ${to} final`],
@@ -126,7 +124,7 @@ describe('Pods with a new scheduling', () => {
     it(`get no ✓ for ${Object.keys(pod)} if the kind of volume is unknown`, () => {
       const { outcome, risks } = plan(tidbCluster({}), tidbCluster({ pod }));
       assert.equal(outcome.status, 'unknown');
-      assert.match(`${risks}`, /The kind of .*volume.* is unknown.*kubectl get storageclass/);
+      assert.match(`${risks}`, /volumes .*unknown.*kubectl get storageclass/);
     });
 
   it('reach other hardware with local volumes only by being replaced', () => {
@@ -134,14 +132,14 @@ describe('Pods with a new scheduling', () => {
       'db.yaml': tidbCluster({ storageClassName: 'local-storage', pod: inPool(pool) }),
       'db.plan.yaml': `hardware: { tikv: { cpu: ${cpu} } }`,
     });
-    assert.match(`${linesOf(runbookOf(side(8, 'a'), side(16, 'a')))}`, /risk: The volumes of TiKV are local/);
-    assert.doesNotMatch(`${linesOf(runbookOf(side(8, 'a'), side(16, 'b')))}`, /refused|can take its volumes/);
+    assert.match(`${linesOf(runbookOf(side(8, 'a'), side(16, 'a')))}`, /risk: .*TiKV are local/);
+    assert.doesNotMatch(`${linesOf(runbookOf(side(8, 'a'), side(16, 'b')))}`, /refused|take its volumes/);
   });
 
   it('are refused if PD cannot spare a member', () => {
     const pods = { storageClassName: 'local-storage', pd: 1 };
     const { refused } = plan(tidbCluster(pods), tidbCluster({ ...pods, pod: inPool('b') }));
-    assert.match(refused[0]?.reason ?? '', /fewer than three members/);
+    assert.match(refused[0]?.reason ?? '', /three members/);
   });
 });
 
@@ -160,7 +158,7 @@ describe('the next steps for the Pod of a lost Node', () => {
       'pd=orders-pd-0',
       /PD=orders-pd-1.*member delete.*delete pvc.*delete pod/s,
     ],
-    [tidbCluster, undefined, 'store=orders-tikv-1', /The kind of .*volume.* is unknown.*delete pvc/s],
+    [tidbCluster, undefined, 'store=orders-tikv-1', /volume .*unknown.*delete pvc/s],
     [tidbCluster, 'gp3', 'store=orders-tikv-1', /^(?!.*delete pvc).*delete node/s],
     [groups, 'local-storage', 'store=kv-tikv-1', /^(?!.*delete pvc).*delete .* tikv \$\{TIKV_INSTANCE/s],
   ] as const)

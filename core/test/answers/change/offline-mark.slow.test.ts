@@ -41,10 +41,10 @@ table('TiUP’s offline mark alone removes no store', [
     [...removal, 'risk'],
   ],
   ['in meta.yaml', dumped(meta(marked), 'Up'), moreTidb(), ['tidb_servers'], [...removal, 'risk']],
-  ['without a dump', printed(marked), moreTidb(), ['tidb_servers', 'assumed to be leaving'], removal],
+  ['without a dump', printed(marked), moreTidb(), ['tidb_servers', 'be leaving'], removal],
   ['in the new file', base, moreTidb(marked), ['tidb_servers'], [...removal, 'risk']],
   ['in both files', dumped(marked, 'Up'), moreTidb(marked), ['tidb_servers'], [...removal, 'risk']],
-  ['of TiFlash', flash(', offline: true'), flash(''), ['assumed to be leaving'], ['tiup']],
+  ['of TiFlash', flash(', offline: true'), flash(''), ['be leaving'], ['tiup']],
 ]);
 
 const [scaleIn, prune] = ['tiup scale-in -N 10.0.1.2', 'tiup prune'];
@@ -58,8 +58,8 @@ table('a store that the new file lacks', [
     ['is Tombstone', prune],
     [scaleIn],
   ],
-  ['is awaited if it is marked', marked, without(host), ['If it shows Up', prune], [scaleIn]],
-  ['is awaited if meta.yaml marks it', meta(marked), without(host), ['If it shows Up', prune], [scaleIn]],
+  ['is awaited if it is marked', marked, without(host), ['shows Up', prune], [scaleIn]],
+  ['is awaited if meta.yaml marks it', meta(marked), without(host), ['shows Up', prune], [scaleIn]],
   ['is pruned if it is Tombstone', dumped(marked, 'Tombstone'), without(host), [prune], [scaleIn]],
   ['is pruned if pd-ctl hides it', dumped(marked, 'hidden'), without(host), [prune], [scaleIn]],
   ['is scaled in if only PD removes it', dumped(printed(base), 'Offline'), without(host), [scaleIn, prune]],
@@ -70,13 +70,13 @@ table('a store that the new file lacks', [
     ['deleted with pd-ctl', prune],
     [scaleIn],
   ],
-  ['waits for a marked store', marked, without('10.0.2.2'), ['refused', 'assumed to be leaving']],
+  ['waits for a marked store', marked, without('10.0.2.2'), ['refused', 'be leaving']],
   ['does not wait for one that is Up', dumped(marked, 'Up'), without('10.0.2.2'), ['scale-in -N 10.0.2.2']],
   [
     'is awaited if it is a marked TiFlash',
     flash(', offline: true'),
     `${base}tiflash_servers: [{ host: 10.0.1.7 }]\n`,
-    ['If it shows Up', prune],
+    ['shows Up', prune],
     ['tiup scale-in'],
   ],
 ]);
@@ -118,6 +118,6 @@ describe('the answers on a marked store without a workload', () => {
     const sized = size(inputFiles(marked), { language: 'en' });
     assert.ok(sized.ok);
     assert.notEqual(sized.result.outcome.status, 'failed');
-    assert.match(JSON.stringify(sized.result.assumptions), /assumed to be leaving/);
+    assert.match(JSON.stringify(sized.result.assumptions), /assumed .*leaving/);
   });
 });

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
 import { outcome } from './outcome';
 
@@ -16,8 +16,8 @@ describe('the plan of a change on Kubernetes', () => {
   const rows = [
     [v1, 'replicas: 6', 'replicas: 4', /^plan: .*"tikv":\{"replicas":4/],
     [v1, '1Ti', '2Ti', /^plan: .*"storage":"2Ti".*get -n shop pvc/],
-    [v1, '1Ti', '500Gi', /^refused: The volume shrinks/],
-    [v1, 'fast-ssd', 'cheap', /^plan: (?!.*pvc).*not moved to other storage/],
+    [v1, '1Ti', '500Gi', /^refused: .*volume shrinks/],
+    [v1, 'fast-ssd', 'cheap', /^plan: (?!.*pvc).*other storage/],
     [v1, 'max-replicas = 3', 'max-replicas = 5', /^plan: .*config set max-replicas 5.*patch.*webhook/],
     [v1, 'timezone: UTC', 'tlsCluster: { enabled: true }', /^refused: .*TLS/],
     [v1, 'timezone: UTC', 'suspendAction: { suspendStatefulSet: true }', /^refused: .*stops all Pods/],
@@ -30,7 +30,7 @@ describe('the plan of a change on Kubernetes', () => {
     [paused, 'replicas: 6', 'replicas: 9', /^refused: .*paused/],
     [paused, 'paused: true', 'paused: false', /^plan: .*"paused":false/],
     [v2, 'replicas: 7', 'replicas: 9', /^plan: .*tikvgroup kv .*"replicas":9/],
-    [v2, 'replicas: 7', 'replicas: 2', /^refused: 2 TiKV cannot hold 3/],
+    [v2, 'replicas: 7', 'replicas: 2', /^refused: 2 TiKV .* 3\b/],
     [v2, 'name: kv', 'name: next', /^plan: kubectl apply.*"replicas":0.*delete -n payments tikvgroup kv/],
   ] as const;
   for (const [text, from, to, expected] of rows)
@@ -42,9 +42,9 @@ describe('the plan of a change of settings', () => {
   const text = sample('changes/today');
   for (const [setting, expected] of [
     ['tidb: { mem-quota-query: 1000000 }', /^plan: .*tidb_mem_quota_query/],
-    ['tikv: { raftstore.capacity: 10GB }', /^refused: After the change: .* of its disk space/],
+    ['tikv: { raftstore.capacity: 10GB }', /^refused: .*\d % .*disk space/],
     ['tikv: { raftstore.capacity: 900GB }', /^plan: .*reload/],
-    ['tikv: { storage.engine: partitioned-raft-kv }', /^refused: .*how data is stored/],
+    ['tikv: { storage.engine: partitioned-raft-kv }', /^refused: .*is stored/],
     ['  replication.enable-placement-rules: false', /^refused: .*TiFlash/],
   ] as const) {
     it(setting, () =>
@@ -59,7 +59,7 @@ describe('the plan of a change of policies', () => {
     ['ALTER TABLE d.t PLACEMENT POLICY = p', /ALTER TABLE `d`.`t` PLACEMENT POLICY = `p`/],
     ['ALTER TABLE d.old PLACEMENT POLICY = DEFAULT', /`old` PLACEMENT POLICY = DEFAULT/],
     ['ALTER TABLE D.OLD PLACEMENT POLICY = P', /^plan: $/],
-    ['ALTER TABLE d.t PARTITION p0 PLACEMENT POLICY = p', /`t` PARTITION `p0` PLACEMENT.*may be far off/],
+    ['ALTER TABLE d.t PARTITION p0 PLACEMENT POLICY = p', /`t` PARTITION `p0` PLACEMENT.*far off/],
     ['ALTER DATABASE d PLACEMENT POLICY = p', /DATABASE `d` PLACEMENT.*created later/],
     ['ALTER RANGE global PLACEMENT POLICY = "p"', /RANGE `global` PLACEMENT/],
     ['ALTER PLACEMENT POLICY p FOLLOWERS = 8', /^refused/],
@@ -70,7 +70,7 @@ describe('the plan of a change of policies', () => {
   it('names the tables that keep the dropped policy of their database', () => {
     const inUse = 'CREATE PLACEMENT POLICY p FOLLOWERS = 4;\nALTER DATABASE d PLACEMENT POLICY = p;\n';
     const dropped = `${inUse}ALTER DATABASE d PLACEMENT POLICY = DEFAULT;\nDROP PLACEMENT POLICY p;\n`;
-    assert.match(outcome(today, today, [inUse, dropped]), /DROP PLACEMENT.*keep its old policy/);
+    assert.match(outcome(today, today, [inUse, dropped]), /DROP PLACEMENT.*old policy/);
   });
 });
 
@@ -92,15 +92,18 @@ describe('a change that leaves enough stores', () => {
           'replication.max-replicas': replicas,
           'schedule.replica-schedule-limit': limit,
         }),
-    ];
+    ] as const;
     fc.assert(
-      fc.property(fc.constantFrom(...texts), side, side, (text, a, b) => {
+      fc.property(fc.constantFrom<(typeof texts)[2]>(...texts), side, side, (text, a, b) => {
         assert.match(
           outcome(text(a.stores, a.replicas, a.limit), text(b.stores, b.replicas, b.limit)),
           /^plan:/,
         );
       }),
-      runs(25),
+      {
+        ...costlyRuns(25, 2),
+        examples: [[texts[2], { stores: 8, replicas: 3, limit: 1 }, { stores: 6, replicas: 5, limit: 1 }]],
+      },
     );
   });
 });

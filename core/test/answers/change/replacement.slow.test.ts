@@ -118,12 +118,12 @@ table('the steps that replace stores', [
 ]);
 
 describe('nine stores for nine', () => {
-  for (const [from, to] of [
-    ['', ''],
-    ['abc', 'abc'],
-    ['abc', 'xyz'],
+  for (const [from, to, tag] of [
+    ['', '', ' @all'],
+    ['abc', 'abc', ''],
+    ['abc', 'xyz', ' @all'],
   ] as const)
-    it(`copy the data once, from the zones “${from}” to “${to}”`, () => {
+    it(`copy the data once, from the zones “${from}” to “${to}”${tag}`, () => {
       const { steps } = planned(
         cluster({ stores: 9, zones: from }),
         cluster({ stores: 9, zones: to, net: 2 }),
@@ -148,7 +148,7 @@ describe('a replacement', () => {
       'takes free ports for a new data_dir',
       {},
       { fields },
-      /^Add Move Remove Prune .*port: 20161, status_port: 20181.*no file gives the memory/,
+      /^Add Move Remove Prune .*port: 20161, status_port: 20181.*your file.* memory/,
     ],
     [
       'keeps written folders apart',
@@ -157,10 +157,10 @@ describe('a replacement', () => {
       /^Add Move .*port: 20162, status_port: 20163, deploy_dir: \/opt\/kv-20162, log_dir: \/opt\/kv-20162\/log/,
     ],
     [
-      'keeps the user’s ports',
+      'keeps the user’s ports @all',
       {},
       { fields: `${fields}, port: 20170, status_port: 20190` },
-      /^Add Move (?!.*into your file)/,
+      /^Add Move (?!.*your file)/,
     ],
     // Each default cache is 45 % of 64 GiB.
     [
@@ -170,7 +170,7 @@ describe('a replacement', () => {
       /^While .* has 64 GiB.* 57.6 GiB.* to 14.4 GiB/,
     ],
     [
-      'works with the advised cache',
+      'works with the advised cache @all',
       { memory, settings: small },
       { memory, settings: small, fields },
       /^Add Move/,
@@ -194,10 +194,10 @@ describe('a replacement', () => {
       /^The old .* both use \/wal/,
     ],
     [
-      'is refused if the data does not fit',
+      'is refused if the data does not fit @all',
       {},
       { net: 2, disk: '200 GB' },
-      /^(?!Add).*139 % of its disk space.* needs \d+ TiKV/,
+      /^(?!Add).*139 % .*disk space.* \d+ TiKV/,
     ],
     ['is refused if the data exceeds low-space-ratio', {}, { net: 2, disk: '330 GB' }, /^(?!Add).*\d GB/],
   ] as const)

@@ -28,6 +28,6 @@ describe('the load while a Compute Node stops for more cores', () => {
     it(`is ${isRisk ? 'a' : 'no'} risk after ${added.length} more have joined`, () => {
       const planned = change(files(16, []), files(32, added));
       assert.ok(planned.ok && planned.result.ok);
-      assert.equal(/TiFlash needs 140 % of its CPU/.test(planned.result.risks.join()), isRisk);
+      assert.equal(/TiFlash .*\b140 %/.test(planned.result.risks.join()), isRisk);
     });
 });

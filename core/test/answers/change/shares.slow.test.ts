@@ -26,9 +26,9 @@ describe('a change ends with disks as full as `size` says for the new files', ()
       'tiflash',
       1,
     ],
-    ['the first TiFlash', files([], orders(0)), files([1, 2], orders(2)), 'tiflash', 2],
+    ['the first TiFlash @all', files([], orders(0)), files([1, 2], orders(2)), 'tiflash', 2],
     ['a table that only the new plan lists', files([], ''), files([1], orders(1, 2e9)), 'tiflash', 1],
-    ['a replaced TiFlash', files([1, 2], orders(2)), files([1, 3], orders(2)), 'tiflash', 1],
+    ['a replaced TiFlash @all', files([1, 2], orders(2)), files([1, 3], orders(2)), 'tiflash', 1],
     ['five replicas of a table', files([], orders(0, 2e9)), files([], orders(0, 2e9), fiveCopies), 'tikv'],
   ] as const;
   for (const [name, today, wanted, component, copied = 0] of rows)

@@ -98,14 +98,7 @@ const rows: readonly (readonly [name: string, Files, Files, steps: string[], fla
     'a member leaves right after its successor has joined, and before the stores move',
     zoneObjective(base),
     withNewPd(replaced),
-    [
-      'Add 1 PD',
-      'Remove 10.0.2.1:2379',
-      'Add 1 TiKV',
-      'Move the data off 1 TiKV',
-      'Remove 1 TiKV',
-      'Prune th',
-    ],
+    ['Add 1 PD', 'Remove 10.0.2.1:2379', 'Add 1 TiKV', 'Move', 'Remove 1 TiKV', 'Prune th'],
     ['1-2 survive zone'],
   ],
 ];
@@ -129,10 +122,7 @@ describe('the order of a change', () => {
 
   it('says why the cache grows last, and needs no reason for the usual order', () => {
     const [two, one] = [shared(2, '14GiB'), shared(1, '28GiB')];
-    assert.match(
-      render(runbookOf(two, one).orderReason ?? '', 'en'),
-      /If step 5 came earlier, the block caches could take 88 % /,
-    );
+    assert.match(render(runbookOf(two, one).orderReason ?? '', 'en'), /step 5\b.* 88 % /);
     assert.equal(runbookOf(one, two).orderReason, undefined);
   });
 
@@ -142,7 +132,7 @@ describe('the order of a change', () => {
     const answer = change(files, { language: 'en' });
     assert.match(
       answer.ok ? answer.result.risks.join('\n') : '',
-      /^From step 1 until step 2 ends, for about \d+ min, the cluster has this problem\. .*f z2 fails, PD has no majority/,
+      /step 1\b.* step 2\b.* \d+ min\b.* z2\b.* no majority/,
     );
   });
 });

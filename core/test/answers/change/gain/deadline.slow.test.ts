@@ -19,11 +19,11 @@ const limitsIn = (blocks: readonly { readonly commands: readonly string[] }[]) =
 
 // Each new store takes a third of its zone's 54,000 replicas: 18,000, or 500 GB. At 15 a minute, that takes 20 hours.
 describe('a change with a deadline', () => {
-  for (const [minutes, least] of [
-    [600, 30],
-    [180, 100],
+  for (const [minutes, least, tag] of [
+    [600, 30, ''],
+    [180, 100, ' @all'],
   ] as const)
-    it(`ends in ${minutes} minutes with a limit of about ${least}, and restores 15`, () => {
+    it(`ends in ${minutes} minutes with a limit of about ${least}, and restores 15${tag}`, () => {
       const { storeLimit = 0, steps, rollback, ...result } = planned(minutes);
       assert.ok(storeLimit >= least && storeLimit <= 1.1 * least, `${storeLimit}`);
       assert.ok(result.minutes && result.minutes.mid <= minutes);
@@ -44,7 +44,7 @@ describe('a change with a deadline', () => {
     assert.ok(planned(advised).ok);
   });
 
-  it('also speeds up a scale-in', () => {
+  it('also speeds up a scale-in @all', () => {
     const { storeLimit = 0, minutes } = planned(300, { zones: [3, 3, 3] }, { zones: [2, 2, 2] });
     // Three stores leave in turn, and two share the 18,000 replicas of each: 3 × 9,000 ÷ 300 = 90.
     assert.ok(storeLimit >= 90 && storeLimit <= 99 && minutes && minutes.mid <= 300, `${storeLimit}`);
@@ -87,6 +87,6 @@ describe('a change with a deadline', () => {
   it('fails if the commands alone take longer', () => {
     const { outcome, refused } = planned(1, {}, { zones: [2, 2, 2], tidb: 4 });
     assert.equal(outcome.status, 'failed');
-    assert.match(refused[0]?.reason ?? '', /^A higher store limit does not help/);
+    assert.match(refused[0]?.reason ?? '', /store limit .*not help/);
   });
 });

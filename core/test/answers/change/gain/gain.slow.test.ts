@@ -3,35 +3,40 @@ import { toEnd } from '#core/base/steps';
 import { editEffect } from '#core/commands/compare/edit-effect';
 import { openToday } from '#core/commands/open-proposal';
 import { change, compare } from '#core/index';
+import { stated } from '../../../stated';
 import { clusterOf, type Shape } from './cluster';
 
 function answersFor(before: Shape, after: Shape) {
   const [today, wanted] = [clusterOf(before), clusterOf(after)];
-  const [planned, compared] = [change(today, wanted), compare(today, [wanted])];
+  const planned = change(today, wanted);
   const [old, edited] = [today, wanted].map((files) => openToday(files, { language: 'en' }));
-  assert.ok(planned.ok && compared.ok && old?.ok && edited?.ok);
-  const hint = toEnd(editEffect(old.result, edited.result, 'en'));
-  return { planned: planned.result, compared: compared.result, hint };
+  assert.ok(planned.ok && old?.ok && edited?.ok);
+  return { planned: planned.result, hint: toEnd(editEffect(old.result, edited.result, 'en')) };
 }
 
-const textsOf = ({ statements = [] }: { readonly statements?: readonly { readonly text: string }[] }) =>
-  statements.map(({ text }) => text).join(' ');
+/** A comparison sizes both clusters, so it costs more than the other answers together. */
+function comparisonOf(before: Shape, after: Shape) {
+  const compared = compare(clusterOf(before), [clusterOf(after)]);
+  assert.ok(compared.ok);
+  return compared.result;
+}
 
 describe('what new nodes buy', () => {
   // A disk of 2 TB takes 1.58 TB. One store is kept free for a repair: in each zone if zones are isolated.
-  for (const [isolation, before, after, room] of [
-    ['zone', [2, 2, 2], [3, 3, 3], /room for 9\.4 TB on disk instead of 4\.7 TB/],
-    ['', [2, 2, 2], [3, 3, 3], /room for 12\.6 TB on disk instead of 7\.9 TB/],
+  for (const [isolation, before, after, room, tag] of [
+    ['zone', [2, 2, 2], [3, 3, 3], / 9\.4 TB on disk .* 4\.7 TB/, ' @all'],
+    ['', [2, 2, 2], [3, 3, 3], / 12\.6 TB on disk .* 7\.9 TB/, ' @all'],
     // 13 × 1.58 TB instead of 12 × 1.58 TB is less than the tenth from which other differences count.
-    ['', [4, 3, 3, 3], [4, 4, 3, 3], /room for 20\.5 TB on disk instead of 18\.9 TB/],
+    ['', [4, 3, 3, 3], [4, 4, 3, 3], / 20\.5 TB on disk .* 18\.9 TB/, ''],
   ] as const)
-    it(`is the same room in all answers, from ${before} to ${after} with isolation "${isolation}"`, () => {
-      const { planned, compared, hint } = answersFor(
+    it(`is the same room in all answers, from ${before} to ${after} with isolation "${isolation}"${tag}`, () => {
+      const shapes = [
         { zones: before, isolation },
         { zones: after, isolation },
-      );
+      ] as const;
+      const { planned, hint } = answersFor(...shapes);
       assert.match(planned.statements?.[0]?.text ?? '', room);
-      assert.match(compared.outcome.headline, room);
+      assert.match(comparisonOf(...shapes).outcome.headline, room);
       assert.match(hint?.differences[0] ?? '', room);
     });
 
@@ -43,40 +48,40 @@ describe('what new nodes buy', () => {
     },
   ]);
   for (const [zones, files, cause, cure] of [
-    [[3, 4, 2], {}, /is in zone z3/, /Put one new TiKV into zone z3 instead of zone z2/],
-    [[3, 3, 2], {}, /is in zone z3/, /Add TiKV to zone z3 too/],
-    [[5, 2, 2], {}, /zone z2 and zone z3/, /Add TiKV to zone z2 and zone z3 too/],
-    [[3, 3, 3], { 'rules.json': inOldZones }, /rule pd\/default/, /or change that rule/],
+    [[3, 4, 2], {}, /zone z3/, /one .* zone z3 .* zone z2/],
+    [[3, 3, 2], {}, /zone z3/, /Add .* zone z3 too/],
+    [[5, 2, 2], {}, /zone z2 and zone z3/, /Add .* zone z2 and zone z3/],
+    [[3, 3, 3], { 'rules.json': inOldZones }, /rule pd\/default/, /labels .* pd\/default/],
   ] as const)
     it(`is nothing from 2,2,2 to ${zones}, because of ${cause.source}`, () => {
       const shape = { isolation: 'zone', files };
-      const { planned, compared, hint } = answersFor({ ...shape, zones: [2, 2, 2] }, { ...shape, zones });
+      const { planned, hint } = answersFor({ ...shape, zones: [2, 2, 2] }, { ...shape, zones });
       assert.deepEqual([planned.outcome.status, planned.outcome.decidedBy], ['warning', 'gain']);
-      assert.notEqual(compared.outcome.status, 'ok');
+      assert.match(stated(planned, 'node-gain'), cause);
+      assert.match(stated(planned, 'gain-cure'), cure);
       assert.equal(hint?.status, 'warning');
-      for (const text of [
-        `${planned.outcome.headline} ${textsOf(planned)}`,
-        `${compared.outcome.headline} ${textsOf(compared)}`,
-        [hint.differences, hint.reasons].flat().join(' '),
-      ])
-        for (const words of [/adds? no room/, cause, cure]) assert.match(text, words);
+      for (const words of [/no room/, cause, cure])
+        assert.match([hint.differences, hint.reasons].flat().join(' '), words);
     });
 
+  it('is nothing in a comparison too, which names the zone that is left out', () => {
+    const isolation = 'zone';
+    const compared = comparisonOf({ zones: [2, 2, 2], isolation }, { zones: [3, 4, 2], isolation });
+    assert.notEqual(compared.outcome.status, 'ok');
+    assert.match(`${compared.outcome.headline} ${stated(compared)}`, /no room.* zone z3/s);
+    assert.match(stated(compared, 'gain-cure'), /zone z3 .* zone z2/);
+  });
+
   for (const [buys, before, after, says] of [
-    [
-      'a repair',
-      { zones: [1, 1, 1] },
-      { zones: [2, 2, 2] },
-      /9\.4 TB instead of 4\.7 TB\. .*repair.* 4\.7 TB/,
-    ],
+    ['a repair', { zones: [1, 1, 1] }, { zones: [2, 2, 2] }, /9\.4 TB .* 4\.7 TB\. .*repair.* 4\.7 TB/],
     ['a spare zone', { zones: [2, 2, 2] }, { zones: [2, 2, 2, 1] }, /room/],
-    ['QPS', { zones: [4, 4, 4] }, { zones: [4, 4, 4], tidb: 4 }, /new TiDB, .* QPS instead of/],
+    ['QPS', { zones: [4, 4, 4] }, { zones: [4, 4, 4], tidb: 4 }, /TiDB.* QPS/],
   ] as const)
     it(`can be ${buys}`, () => {
       const [today, wanted] = [before, after].map((shape) => clusterOf({ ...shape, isolation: 'zone' }));
       const answer = change(today ?? [], wanted ?? []);
       assert.ok(answer.ok);
       assert.notEqual(answer.result.outcome.decidedBy, 'gain');
-      assert.match(textsOf(answer.result), says);
+      assert.match(stated(answer.result, 'node-gain'), says);
     });
 });

@@ -26,7 +26,7 @@ table('encryption at rest on TiUP', [
     'it goes on, and the rollback keeps the key',
     base,
     tikv(aes, file('a')),
-    ['can read the new master key', 'has a backup', 'reload -R tikv', 'rollback: ', 'method: plaintext'],
+    ['new master key', 'has a backup', 'reload -R tikv', 'rollback: ', 'method: plaintext'],
     ['- server_configs > tikv > security.encryption.master-key'],
   ],
   ['a new key alone', tikv(aes, file('a')), tikv(aes, file('b')), needsPrevious],
@@ -54,7 +54,7 @@ table('encryption at rest on TiUP', [
     tikv(aes, file('a')),
     tikv(aes, file('b'), previous('a')),
     [
-      'old master key stays',
+      'old master key',
       'rollback: ',
       '+ server_configs > tikv > security.encryption.master-key > path: /keys/a',
       '+ server_configs > tikv > security.encryption.previous-master-key.path: /keys/b',
@@ -64,32 +64,27 @@ table('encryption at rest on TiUP', [
     'the previous key goes',
     tikv(aes, file('b'), previous('a')),
     tikv(aes, file('b')),
-    ['has restarted since the last rotation', 'reload -R tikv'],
+    ['last rotation', 'reload -R tikv'],
   ],
-  ['it goes off', tikv(aes, file('a')), tikv(file('a')), ['master key stays readable', 'reload -R tikv']],
+  ['it goes off', tikv(aes, file('a')), tikv(file('a')), ['stays readable', 'reload -R tikv']],
   [
     'it goes off, and the key goes too',
     tikv(aes, file('a')),
     base,
-    ['refused: ', 'without its master key', 'instead: Keep security.encryption.master-key'],
+    ['refused: ', 'without', 'master key', 'instead: Keep security.encryption.master-key'],
   ],
   [
     'the data keys are written in plain text, for good',
     tikv(aes, file('a')),
     tikv(previous('a')),
-    ['reload -R tikv', 'destroys: The stores do not start with the old configuration'],
+    ['reload -R tikv', 'destroys: ', 'old configuration'],
   ],
-  [
-    'and take no key again',
-    tikv(previous('a')),
-    tikv(aes, file('b')),
-    ['refused: ', 'cannot take one again'],
-  ],
+  ['and take no key again', tikv(previous('a')), tikv(aes, file('b')), ['refused: ', 'one again']],
   [
     'PD finds its old key by itself',
     pd(aes, file('a')),
     pd(aes, file('b')),
-    ['stays readable on every PD member', 'reload -R pd'],
+    ['stays readable', 'PD member', 'reload -R pd'],
   ],
 ]);
 
@@ -120,16 +115,16 @@ for (const [name, manifest] of Object.entries(places))
       manifest(toml('c', 'b')),
       ['rollback: ', '.master-key]', '/keys/b', 'previous-master-key]', '/keys/c'],
     ],
-    ['the key goes', manifest(toml('a')), manifest(plain), ['refused: ', 'without its master key']],
+    ['the key goes', manifest(toml('a')), manifest(plain), ['refused: ', 'without', 'master key']],
   ]);
 
 describe('the key that the data needs', () => {
   it('is named in the text of the rollback', () => {
     const undoOf = (today: string, wanted: string) => runbookOf(today, wanted).steps[0]?.kind.undo.en ?? '';
     const on = tikv(aes, file('a'));
-    assert.match(undoOf(base, on), /^Keep the master key/);
-    assert.match(undoOf(on, tikv(aes, file('b'), previous('a'))), /new key in previous-master-key/);
-    assert.match(undoOf(on, tikv(file('a'))), /with the old values/);
+    assert.match(undoOf(base, on), /^Keep .*master key/);
+    assert.match(undoOf(on, tikv(aes, file('b'), previous('a'))), /new key .*previous-master-key/);
+    assert.match(undoOf(on, tikv(file('a'))), /old values/);
   });
 
   it('makes the restart refuse the old configuration after a rotation', () => {

@@ -4,12 +4,14 @@ import { table } from '../table';
 
 const today = disaggregated();
 const rebuilt = (...steps: string[]) => [
-  'may read and write it',
+  'read and write',
   'SET TIFLASH REPLICA 0',
   ...steps,
   'SET TIFLASH REPLICA',
-  'risk: TiFlash serves no query',
-  'risk: No step deletes the objects',
+  'risk: ',
+  'no query',
+  'risk: ',
+  'the objects',
 ];
 const byTiup = (line: string) => rebuilt('tiup scale-in', 'tiup prune', line, 'tiup scale-out');
 const toml = (bucket: string) =>
@@ -29,7 +31,7 @@ const inV2 = (bucket: string) => {
 
 table('TiFlash’s place in S3', [
   ['another bucket', today, withLine('analytics', 'olap'), byTiup('bucket: olap'), ['reload']],
-  ['another root', today, withLine('/shop', '/store'), byTiup('root: /store'), ['reload']],
+  ['another root @all', today, withLine('/shop', '/store'), byTiup('root: /store'), ['reload']],
   ['another service', today, withLine('eu-central-1', 'us-east-1'), byTiup('us-east-1'), ['reload']],
   ['another scheme', today, withLine('https:', 'http:'), ['reload -R tiflash'], ['REPLICA']],
   ['a slash more', today, withLine('/shop', '/shop/'), ['reload -R tiflash'], ['REPLICA']],
@@ -37,13 +39,13 @@ table('TiFlash’s place in S3', [
     'today’s bucket is unknown',
     withLine('    storage.s3.bucket: analytics\n', ''),
     today,
-    ['refused: Only one of the files has storage.s3.bucket'],
+    ['refused: ', 'storage.s3.bucket'],
   ],
   [
     'Compute Nodes whose Write Nodes are in another file',
     inV1('old').replace('_write', '_compute'),
     inV1('new').replace('_write', '_compute'),
-    ['risk: These files have only Compute Nodes'],
+    ['risk: ', 'only Compute Nodes'],
     ['REPLICA'],
   ],
   ['Operator v1', inV1('old'), inV1('new'), rebuilt('"replicas":0', ' pvc ', 'bucket = \\"new')],

@@ -85,6 +85,20 @@ function tiupFiles(shape: Shape, settings: readonly Setting[], hasTwin: boolean)
   };
 }
 
+// biome-ignore format: a table
+const smallShape: Shape = {
+  version: 'v8.5.1', stores: [[1, 2], [1, 2], [1, 2]], pd: [1, 2, 3], tidb: [1, 2], tiflash: [], cdc: [],
+  password: '', dataDir: '', firstZone: 'z1', hostKey: 'host', disk: '', metricsUser: '', cache: '',
+  replicas: 3, isolation: '', isStrict: false, ratios: [0.7, 0.8], leaderLimit: 4, rules: 'none', followers: 0,
+  grpcThreads: 0, tokenLimit: 0, hasTls: false, isIpv6: false, hasDumps: false, hasDrift: false, dead: '',
+};
+
+/** A PD member is replaced, and a setting of TiKV changes. */
+export const tiupExample: DrawnChange = {
+  today: tiupFiles(smallShape, [], false),
+  wanted: tiupFiles({ ...smallShape, pd: [1, 2, 4], grpcThreads: 8 }, [], false),
+};
+
 export function tiupChanges(): fc.Arbitrary<DrawnChange> {
   return fc
     .tuple(pairs, settingPairs(), fc.boolean(), fc.boolean())
@@ -120,17 +134,30 @@ export function podDump(count: number, isDead: (pod: string) => boolean): string
   );
 }
 
+function manifestFiles(base: Manifests, edits: readonly Manifests[], settings: readonly Setting[]): Texts {
+  return {
+    'topology.yaml': yamlOf(objectsOf(base, edits).map((object) => withSettings(object, settings))),
+    'topology.plan.yaml': 'workload: { data: 5 GB }\n',
+  };
+}
+
+/** Two PD members join, and a TiKV leaves. */
+export const kubernetesExample: DrawnChange = {
+  today: manifestFiles(v1.base, [], []),
+  wanted: manifestFiles(
+    v1.base,
+    [{ 'TidbCluster orders': { spec: { pd: { replicas: 5 }, tikv: { replicas: 5 } } } }],
+    [],
+  ),
+};
+
 function changesOf({ base, planned }: Generation, hasDeadPod: boolean): fc.Arbitrary<DrawnChange> {
   const edits = fc.subarray(Object.values(planned), { maxLength: 3 });
-  const side = (own: readonly Manifests[], settings: readonly Setting[]) => ({
-    'topology.yaml': yamlOf(objectsOf(base, own).map((object) => withSettings(object, settings))),
-    'topology.plan.yaml': 'workload: { data: 5 GB }\n',
-  });
   return fc.tuple(edits, edits, settingPairs()).map(([from, to, [old, now]]) => ({
     today: hasDeadPod
-      ? { ...side([], old), 'state/store.json': podDump(6, (pod) => pod.endsWith('5')) }
-      : side(from, old),
-    wanted: side(to, now),
+      ? { ...manifestFiles(base, [], old), 'state/store.json': podDump(6, (pod) => pod.endsWith('5')) }
+      : manifestFiles(base, from, old),
+    wanted: manifestFiles(base, to, now),
   }));
 }
 

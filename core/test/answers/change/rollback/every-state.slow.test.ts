@@ -6,9 +6,16 @@ import type { Runbook } from '#core/answers/change/runbook';
 import { once } from '#core/base/collections/remembered';
 import { render } from '#core/base/messages/message';
 import { check, survive } from '#core/index';
-import { runs } from '../../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../../tools/mocha/runs';
 import { inputFiles, runbookOf } from '../written';
-import { type DrawnChange, kubernetesChanges, type Texts, tiupChanges } from './drawn-changes';
+import {
+  type DrawnChange,
+  kubernetesChanges,
+  kubernetesExample,
+  type Texts,
+  tiupChanges,
+  tiupExample,
+} from './drawn-changes';
 import { filesOfState } from './state-files';
 
 /** What the whole of `check` and of `survive` hold against some files: a sentence by the rule's code, or by the level. */
@@ -98,7 +105,10 @@ function judge({ today, wanted }: DrawnChange): boolean {
 }
 
 describe('every state of a plan and of its rollback', () => {
-  for (const [name, changes] of Object.entries({ TiUP: tiupChanges, Kubernetes: kubernetesChanges }))
+  for (const [name, changes, example] of [
+    ['TiUP', tiupChanges, tiupExample],
+    ['Kubernetes', kubernetesChanges, kubernetesExample],
+  ] as const)
     it(`${name}: has no error and loses no failure that both ends survive, or a risk names it`, function () {
       this.timeout(0);
       const planned: boolean[] = [];
@@ -108,7 +118,7 @@ describe('every state of a plan and of its rollback', () => {
           planned.push(hasPlan);
           fc.pre(hasPlan);
         }),
-        runs(15),
+        { ...costlyRuns(15), examples: [[example]] },
       );
       assert.ok(
         planned.length < 20 || planned.filter(Boolean).length > planned.length / 4,

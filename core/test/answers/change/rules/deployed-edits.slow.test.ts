@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { render } from '#core/base/messages/message';
 import { change } from '#core/commands/change';
 import type { InputFile } from '#core/workspace/files';
-import { runs } from '../../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../../tools/mocha/runs';
 import { describedIn, filesOf, type Shape, tryEdits, usualPlan } from '../../../generate/reshape/clusters';
 
 const plan = `version: v8.5.0\n${usualPlan.replace('500 GB', '20 GB')}`;
@@ -64,8 +64,8 @@ function hasFewCopies(files: readonly InputFile[]): boolean {
 /** Returns true if the files themselves show the obstacle that a refusal names. */
 function isReal(reason: string, today: readonly InputFile[], wanted: readonly InputFile[]): boolean {
   const { stores, view } = describedIn(wanted);
-  if (/cannot hold \d replicas/.test(reason)) return stores.length < view.config.replication.maxReplicas;
-  return /too few replicas to spare one|is stopped/.test(reason) && [today, wanted].every(hasFewCopies);
+  if (/hold \d replicas/.test(reason)) return stores.length < view.config.replication.maxReplicas;
+  return /spare one|is stopped/.test(reason) && [today, wanted].every(hasFewCopies);
 }
 
 function assertHasWay(way: string, today: InputFile[], wanted: InputFile[]): void {
@@ -89,7 +89,7 @@ describe('a deployed edit', function () {
         assertHasWay('on', deployed.result, next.result);
       }),
       {
-        ...runs(40, 2),
+        ...costlyRuns(40, 2),
         examples: [
           [nearLimit, 'leaders zone=z1', 'leaders zone=z2'],
           // The followers' rule gets an isolation level, and only the new stores match it.

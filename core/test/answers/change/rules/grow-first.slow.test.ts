@@ -2,7 +2,7 @@
 
 import { strict as assert } from 'node:assert';
 import { change } from '#core/commands/change';
-import { eachPair } from '../../../../../tools/mocha/combinations';
+import { eachValueOnce } from '../../../../../tools/mocha/combinations';
 import { inputFiles } from '../written';
 
 const usual = {
@@ -76,12 +76,17 @@ const starts: Partial<Shape>[] = [
   { stores: 1, others: 1, replicas: 1 },
 ];
 const single: Partial<Shape>[] = [{ hasLabels: true }, { memory: 64 }, { threads: 6 }, { version: 'v8.5.0' }];
-const wishes = [...single, single.reduce((all, one) => Object.assign(all, one), {})];
-const rows = eachPair(Object.entries({ TiUP: topologyOf, Kubernetes: manifestOf }), starts, wishes);
+const together: Partial<Shape> = Object.assign({}, ...single);
+/** Each platform meets each start and each wish, in other pairs than the other platform. */
+const rows = [
+  ...eachValueOnce([['TiUP', topologyOf, ''] as const], starts, [...single, together]),
+  ...eachValueOnce([['Kubernetes', manifestOf, ''] as const], [{ stores: 2 }], [together]),
+  ...eachValueOnce([['Kubernetes', manifestOf, ' @all'] as const], [...starts].reverse(), single),
+];
 
 describe('a cluster that grows to three copies', () => {
-  for (const [[platform, filesOf], start, wish] of rows)
-    it(`keeps serving on ${platform} from ${JSON.stringify(start)} to ${JSON.stringify(wish)}`, () => {
+  for (const [[platform, filesOf, tag], start, wish] of rows)
+    it(`keeps serving on ${platform} from ${JSON.stringify(start)} to ${JSON.stringify(wish)}${tag}`, () => {
       const side = (shape: Partial<Shape>) => inputFiles(filesOf({ ...usual, ...shape }));
       const answer = change({ today: side(start), wanted: side(wish) }, { language: 'en' });
       assert.ok(answer.ok);

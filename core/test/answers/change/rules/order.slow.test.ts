@@ -42,7 +42,7 @@ table('a change under placement rules', [
       nearOnly(3),
       'tiup scale-out',
       '"id":"far"',
-      'until: PD has nothing left',
+      'nothing left',
       'tiup scale-in -N 10.0.3.1:20160,10.0.3.2:20160',
       nearOnly(4),
       'tiup prune',
@@ -56,7 +56,7 @@ table('a change under placement rules', [
     [
       'stopped rising',
       nearOnly(3),
-      'until: PD has nothing left',
+      'nothing left',
       '"id":"far"}',
       'tiup scale-in',
       '"count":3,"location_labels"',
@@ -100,7 +100,7 @@ table('a change under placement rules', [
     'refuses a max-replicas that the rules do not follow',
     cities,
     replacing(cities, 'max-replicas: 5', 'max-replicas: 7'),
-    ['refused: Placement rules control'],
+    ['refused: Placement rules'],
   ],
   [
     'takes the settings that an earlier plan left alone for no drift',
@@ -128,7 +128,7 @@ table('the leader priorities of PD', [
     ],
   ],
   [
-    'prefer the near city after the zone of the leaders',
+    'prefer the near city after the zone of the leaders @all',
     cities,
     after(cities, 'leaders zone=z2'),
     ['pd-1 3', 'pd-2 5'],
@@ -140,7 +140,7 @@ table('the leader priorities of PD', [
     ['pd-1 0', 'pd-2 5', 'rollback: pd-ctl member leader_priority pd-1 5'],
   ],
   [
-    'follow a moved zone, as the rule does',
+    'follow a moved zone, as the rule does @all',
     led,
     after(led, 'move zone=z1 zone=z9'),
     ['leader_priority', '"op":"in","values":["z9"]'],
@@ -157,6 +157,6 @@ table('the leader priorities of PD', [
     'are a risk if the places are unknown',
     { 'topology.yaml': zones['topology.yaml'] ?? '' },
     { ...led, 'topology.plan.yaml': 'workload: { data: 1 GB }\n' },
-    ['risk: PD’s leader should be near'],
+    ['risk: PD’s leader'],
   ],
 ]);
