@@ -6,7 +6,7 @@ import { toEnd } from '#core/base/steps';
 import { type InputFile, type MaintenanceResult, simulate } from '#core/index';
 import { describeCluster } from '#core/model/description/describe';
 import { open } from '#core/workspace/open';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { questions } from '../agreement/drawn';
 import { realistic, filesOf as realisticFiles } from '../agreement/realistic';
 import { racked, rackedFiles } from '../one-figure/racked';
@@ -19,6 +19,9 @@ const clusters: fc.Arbitrary<readonly InputFile[]> = fc.oneof(
   realistic.map(realisticFiles),
   racked.map(rackedFiles),
 );
+
+/** Three zones with two TiKV each, whose load is unknown. */
+const small = filesOf({ stores: 2, plan: { observed: { regions: 120 } } });
 
 const together = (files: readonly InputFile[], machines: readonly string[]) =>
   planned(files, { stop: machines.map((name) => `machine=${name}`) });
@@ -79,7 +82,7 @@ describe('the laws of maintenance', () => {
         ];
         assert.deepEqual(placed.sort(), [...all].sort());
       }),
-      runs(1000),
+      { ...costlyRuns(1000, 10), examples: [[small]] },
     );
   });
 
@@ -92,7 +95,7 @@ describe('the laws of maintenance', () => {
           wave?.machines.filter(
             (_, index) => index === pick % wave.machines.length || (bits >> index) % 2 === 1,
           ) ?? [];
-        if (wave === undefined || wave.status === 'unknown' || outcome.status === 'unknown') return;
+        fc.pre(wave !== undefined && wave.status !== 'unknown' && outcome.status !== 'unknown');
         for (const machines of [wave.machines, part]) {
           const answer = together(files, machines);
           // No stop is called safe from a file that is refused and partly unread, but its other conditions must still hold.
@@ -107,7 +110,7 @@ describe('the laws of maintenance', () => {
           );
         }
       }),
-      runs(1000),
+      { ...costlyRuns(1000, 5), examples: [[small, 0, 0b101]] },
     );
   });
 
@@ -124,7 +127,7 @@ describe('the laws of maintenance', () => {
             assert.ok(both?.answer !== 'safe' || isBusy, `${one.machines} and ${other.machines}`);
           }
       }),
-      runs(600),
+      { ...costlyRuns(600, 5), examples: [[small]] },
     );
   });
 
@@ -136,21 +139,27 @@ describe('the laws of maintenance', () => {
         const hover = node && toEnd(judgingTakeDowns(described, [], 'en')).get(node.id);
         const { outcome } = together(files, [node?.machineName ?? '']);
         // The hover leaves errors in the files and a present outage to the findings.
-        if (hover && !['files', 'now', 'replicas', 'pods'].includes(outcome.decidedBy ?? ''))
-          assert.equal(hover.status, outcome.status);
+        fc.pre(
+          hover !== undefined && !['files', 'now', 'replicas', 'pods'].includes(outcome.decidedBy ?? ''),
+        );
+        assert.equal(hover.status, outcome.status);
       }),
-      runs(600),
+      { ...costlyRuns(600, 6), examples: [[small, 0]] },
     );
   });
 
   it('take no data offline if the waves are played with their settings', () => {
     fc.assert(
-      fc.property(questions, fc.constantFrom(10, 45), ({ files }, minutes) => {
-        const result = planned(files, { forMs: minutes * minute });
-        if (result.waves.length === 0 || result.waves.some(({ status }) => status === 'unknown')) return;
-        assert.equal(takesDataOffline(files, result, raisedDownTime(result)), false);
-      }),
-      runs(300),
+      fc.property(
+        questions.map(({ files }) => files),
+        fc.constantFrom(10, 45),
+        (files, minutes) => {
+          const result = planned(files, { forMs: minutes * minute });
+          fc.pre(result.waves.length > 0 && result.waves.every(({ status }) => status !== 'unknown'));
+          assert.equal(takesDataOffline(files, result, raisedDownTime(result)), false);
+        },
+      ),
+      { ...costlyRuns(300, 3), examples: [[small, 45]] },
     );
   });
 

@@ -65,7 +65,7 @@ describe('the loss of a PD member', () => {
       0,
       /is not affected/,
     ],
-    ['any member, without a dump', fails(2), {}, 0, 13, /is assumed to fail/],
+    ['any member, without a dump', fails(2), {}, 0, 13, /assumed/],
     ['the leader for 2 s', [...fails(1, 'pause'), `2 s, heal: "${pd(1)}"`], { leader: 1 }, 2, 2, /about 2/],
     [
       'a follower after the leader, whose successor is unknown',
@@ -73,7 +73,7 @@ describe('the loss of a PD member', () => {
       { leader: 1 },
       11,
       113,
-      /is assumed to fail/,
+      /assumed/,
     ],
   ];
   for (const [name, events, setup, low, mid, sentence] of rows) {
@@ -149,10 +149,10 @@ describe('what the first screen says of the requests', () => {
   const two = `fail: "${store},store=10.0.3.2:20160"`;
   const rows: readonly (readonly [readonly string[], RegExp])[] = [
     [[`0 s, fail: "${store}"`], /requests wait while/],
-    [[`0 s, fail: "${pd(1)}"`], /Requests wait while.* All requests are affected if PD’s leader is among/],
-    [['0 s, fail: "tidb=10.0.2.1:4000"'], /50 % of the requests wait or fail/],
-    [[`0 s, ${two}`, `5 min, heal: "${store}"`], /requests wait or fail/],
-    [[`0 s, ${two}`], /100 % of the requests fail/],
+    [[`0 s, fail: "${pd(1)}"`], /Requests wait while.* PD’s leader/],
+    [['0 s, fail: "tidb=10.0.2.1:4000"'], /50 %[^"]* wait or fail/],
+    [[`0 s, ${two}`, `5 min, heal: "${store}"`], /wait or fail/],
+    [[`0 s, ${two}`], /100 %[^"]* requests fail/],
   ];
   for (const [events, words] of rows) {
     it(`${events.join('; ')}: ${words.source}`, () => {

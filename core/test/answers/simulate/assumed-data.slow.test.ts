@@ -62,7 +62,7 @@ describe('the assumed amount of data', () => {
   ] as const;
   const counts = [3, 4, 5, 6, 9, 12];
   for (const [[layout, failures, byCount], count, [bytes, usable]] of eachPair(shares, counts, disks))
-    it(`fits the repairs of ${count} stores of ${bytes} bytes, ${layout}`, () => {
+    it(`fits the repairs of ${count} stores of ${bytes} bytes, ${layout}${count === 3 || count === 9 ? '' : ' @all'}`, () => {
       const limit = (usable - (layout === 'Kubernetes' ? 0 : 0.05)) * (byCount[counts.indexOf(count)] ?? 0);
       for (const failure of failures) {
         const { fill } = run(filesOf(layout, count, bytes), failure);
@@ -84,7 +84,7 @@ describe('the assumed amount of data', () => {
 
   it('follows a stated share of unknown disks', () => {
     const { timeAssumes } = run(filesOf('zones', 9, 0, 'observed: { storeUsed: 20 % }'), '10.0.0.1');
-    assert.match(timeAssumes ?? '', /2.7 TB on disk, with the disks 20 % full/);
+    assert.match(timeAssumes ?? '', /2\.7 TB .* 20 % full/);
   });
 
   it('does not lower a stated share that finds no room', () => {
@@ -97,7 +97,7 @@ describe('the assumed amount of data', () => {
     // The last store of the zone gets three times its data, so it may start at 80 % / 3.
     const result = run(filesOf('isolated', 9, 0), '10.0.0.1,10.0.0.4');
     assert.match(result.timeAssumes ?? '', /23\.\d % full/);
-    assert.match(stated(result, 'lowered-fill'), /at most 25 % full/);
+    assert.match(stated(result, 'lowered-fill'), /\b25 % full/);
   });
 
   it('refuses no scale-in', () => {

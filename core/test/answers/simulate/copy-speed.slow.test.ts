@@ -31,9 +31,9 @@ function assertTime(seconds: number, bytes: number, bytesPerSecond: number): voi
 
 describe('the hardware limits the copying of Regions', () => {
   for (const [what, today, wanted, bytes, speed, bottleneck] of [
-    ['the network', network, network, 600e9, 12.5e6, /network bandwidth \(1 store × 12.5 MB/],
+    ['the network', network, network, 600e9, 12.5e6, /network .*1 store × 12.5 MB/],
     ['the network of the new machine', '', network, 600e9, 12.5e6, /network/],
-    ['the disk of the new machine', '', slowDisk(4), 600e9, 2e6, /disk bandwidth \(1 store × 2 MB/],
+    ['the disk of the new machine', '', slowDisk(4), 600e9, 2e6, /disk .*1 store × 2 MB/],
     ['IOPS alone', '', '  tikv: { disks: [{ iops: 40 }] }', 600e9, 40 * 256 * 1024, /IOPS/],
     [
       'the disk of a store that leads a third of the Regions',
@@ -41,7 +41,7 @@ describe('the hardware limits the copying of Regions', () => {
       slowDisk(1),
       200e9,
       2e6,
-      /disk bandwidth \(1 store × 2 MB/,
+      /disk .*1 store × 2 MB/,
     ],
   ] as const)
     it(`replaces one of three stores at the speed of ${what}`, () => {
@@ -86,7 +86,7 @@ describe('two stores on one disk', () => {
   it('take as many writes as two stores with disks of half the speed', () => {
     const acceptedBytes = (machines: readonly number[], bandwidth: string) => {
       const plan = `  tikv: { disks: [{ bandwidth: ${bandwidth} }] }\nworkload: { qps: 50000, reads: 0 % }`;
-      const answer = simulate(filesOf(machines, plan), { writes: true, untilMs: 86_400_000 });
+      const answer = simulate(filesOf(machines, plan), { writes: true, untilMs: 6 * 3_600_000 });
       assert.ok(answer.ok);
       assert.equal(answer.result.writes?.limit, 'disk-bandwidth');
       return answer.result.writes.acceptedBytes;

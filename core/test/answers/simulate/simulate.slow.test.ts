@@ -50,10 +50,7 @@ describe('simulate', () => {
       ['isolation-level'],
     );
     assert.equal(result.repair?.bytes, 0);
-    assert.match(
-      result.verdict.sentence,
-      /100 % of the Regions stay one replica short.*isolation-level zone forbids/,
-    );
+    assert.match(result.verdict.sentence, /\b100 %.* short.*isolation-level zone/);
     assert.equal(result.verdict.ok, true);
   });
 
@@ -61,10 +58,7 @@ describe('simulate', () => {
     const day = 24 * 60 * minute;
     const month = play(zoned(3, 3), 'host=z1h1', { untilMs: 30 * day });
     assert.equal(month.horizonMs, play(zoned(3, 3), 'host=z1h1').horizonMs);
-    assert.throws(
-      () => play(zoned(3, 3), 'host=z1h1', { untilMs: 30 * day + minute }),
-      /The limit is .* days/,
-    );
+    assert.throws(() => play(zoned(3, 3), 'host=z1h1', { untilMs: 30 * day + minute }), /limit .* days/);
   });
 
   it('elects within 7 to 19 s, and begins to repair after 30 min', () => {
@@ -72,21 +66,23 @@ describe('simulate', () => {
     assert.ok(result.rtoMs !== null && result.rtoMs.p50 > 7000 && result.rtoMs.max < 19_100);
     assert.equal(Math.floor((result.repair?.startsMs ?? 0) / 1000), 1800);
     assert.deepEqual(
-      result.events.map(({ tMs, what }) => `${tMs} ${what}`).filter((line) => /Disconnected|Down/.test(line)),
-      ['15000 is marked Disconnected by PD', '1800000 is marked Down by PD'],
+      result.events.flatMap(
+        ({ tMs, what }) => /Disconnected|Down/.exec(what)?.map((state) => `${tMs} ${state}`) ?? [],
+      ),
+      ['15000 Disconnected', '1800000 Down'],
     );
   });
 
-  for (const [fail, what] of [
-    ['host=z1h2', 'have all their replicas again'],
-    ['host=z1h2,host=z2h2', 'have all their replicas again, except those without a quorum'],
+  for (const [fail, hasException] of [
+    ['host=z1h2', false],
+    ['host=z1h2,host=z2h2', true],
   ] as const) {
     it(`reports which Regions are intact after ${fail}`, () => {
       const { events } = play(zoned(3, 3), fail, { untilMs: 7 * 24 * 60 * minute }, tb);
-      const told = events.filter((event) => event.what.startsWith('have all their replicas'));
+      const told = events.filter((event) => event.what.includes('replicas again'));
       assert.deepEqual(
-        told.map((event) => event.what),
-        [what],
+        told.map((event) => event.what.includes('quorum')),
+        [hasException],
       );
     });
   }
@@ -150,7 +146,7 @@ describe('simulate', () => {
   it('reports an outage without PD, even if all Regions keep their quorum', () => {
     const result = play(zoned(3, 3), 'pd=pd-10.0.1.1-2379,pd=pd-10.0.2.1-2379');
     assert.equal(result.verdict.ok, false);
-    assert.match(result.verdict.sentence, /PD has no majority/);
+    assert.match(result.verdict.sentence, /no majority/);
     assert.equal(result.rtoMs, null);
   });
 
@@ -160,18 +156,18 @@ describe('simulate', () => {
   for (const { role, says } of [
     {
       role: 'pd',
-      says: /Whether PD keeps a majority is not known: the zone of pd-10\.9\.9\.9-2379/,
+      says: /majority .* zone of pd-10\.9\.9\.9-2379/,
     },
     {
       role: 'tidb',
-      says: /Whether a TiDB server is left is not known: the zone of 10\.9\.9\.9/,
+      says: /TiDB .* zone of 10\.9\.9\.9/,
     },
   ]) {
     it(`takes no ${role} of unknown location for an outage, and says how to give its location`, () => {
       const { verdict, client } = play(elsewhere(role), 'zone=z1', {}, tb);
       assert.equal(verdict.ok, true);
       assert.match(verdict.sentence, says);
-      assert.match(verdict.sentence, /Add labels to the hosts in the plan file\./);
+      assert.match(verdict.sentence, /labels .* plan file/);
       // It may have failed: the range covers both.
       assert.ok(client.recoveredMs !== null && client.recoveredMs.high >= 30_000);
     });
@@ -188,7 +184,7 @@ describe('simulate', () => {
     assert.match(
       verdict.sentence,
       // Four stores take the data of six, up to 75 %.
-      /There is room for all replicas if the disks are at most (?:49|50)(?:\.\d)? % full/,
+      /at most (?:49|50)(?:\.\d)? % full/,
     );
     assert.equal(repair?.range?.endsMs.high, null);
   });

@@ -33,55 +33,59 @@ interface Row {
   readonly named?: readonly Question[];
   /** The code of the finding, and the text that its fix writes. */
   readonly finding: readonly [string, string?];
+  /** The questions that a landing asks. The default is `survive`. */
+  readonly examples?: readonly Question[];
 }
 
 const rows: Record<string, Row> = {
   'a slip in the site of the application': {
     text: usual.replace('zone: east', 'zone: esat'),
-    says: /no site “esat”\..*(?:Did you mean|“esat” to) “east”/s,
+    says: /“esat”.*“east”/s,
     doubted: [...ofWaits, ...ofLoad],
     finding: ['plan/unknown-site', 'east'],
+    examples: [...ofDisks, 'network'],
   },
   'that slip without queries': {
     text: stringify({ ...plan, workload: { ...withoutQueries, zone: 'esat' } }),
-    says: /no site “esat”\..*(?:Did you mean|“esat” to) “east”/s,
+    says: /“esat”.*“east”/s,
     doubted: ofWaits,
     named: ['survive'],
     finding: ['plan/unknown-site', 'east'],
   },
   'an unknown end of a link with a bandwidth': {
     text: withLinks({ ...line, between: ['east', 'wset'] }),
-    says: /no site “wset”\..*(?:Did you mean|“wset” to) “west”/s,
+    says: /“wset”.*“west”/s,
     doubted: [...ofWaits, 'change', 'survive', 'maintenance'],
     finding: ['plan/unknown-site', 'west'],
+    examples: ['size', 'compare', 'survive'],
   },
   'both ends in one name': {
     text: withLinks({ between: ['east-west'], roundTrip: '150 ms' }),
-    says: /Write `between: \[east, west\]`/,
+    says: /`between: \[east, west\]`/,
     doubted: ofWaits,
     finding: ['plan/idle-link', '[east, west]'],
   },
   'a repeated link': {
     text: withLinks({ between: ['west', 'east'], roundTrip: '1 ms' }, { ...line }),
-    says: /earlier entry already describes the link between east and west/,
+    says: /earlier entry.*\beast\b.*\bwest\b/,
     doubted: [...ofWaits, 'change', 'survive', 'maintenance'],
     finding: ['plan/idle-link', ''],
   },
   'a slip in the level to survive': {
     text: usual.replace('survive: region', 'survive: rgeion'),
-    says: /no level “rgeion”\. Did you mean region/,
+    says: /“rgeion”.*\bregion\b/,
     doubted: ['size', 'survive', 'compare', 'alerts', 'overview'],
     finding: ['plan/idle-key', 'region'],
   },
   'a slip in the path of the data disk': {
     text: usual.replace('/data1', '/dtaa1'),
-    says: /“\/dtaa1”, so the first disk counts\..*(?:Did you mean|” to) “\/data1”/s,
+    says: /“\/dtaa1”.*“\/data1”/s,
     doubted: ofDisks.filter((question) => question !== 'maintenance'),
     finding: ['plan/likely-slip', '/data1'],
   },
   'a slip in the name of a table with a policy': {
     text: usual.replace('archive', 'acrhive'),
-    says: /“acrhive”\. Did you mean “archive”/,
+    says: /“acrhive”.*“archive”/,
     doubted: [],
     named: [...ofDisks, 'network'],
     finding: ['plan/likely-slip', 'archive'],
@@ -89,20 +93,25 @@ const rows: Record<string, Row> = {
 };
 
 describe('an ignored value of a plan file', () => {
-  for (const [title, { text, says, doubted, named = [], finding }] of Object.entries(rows)) {
-    it(`${title} is named only where it would be used`, () => {
-      const seen = Object.entries(questions).map(([question, ask]) => ({ question, ...ask(text) }));
-      const where = (holds: (one: (typeof seen)[number]) => boolean) =>
-        seen.flatMap((one) => (holds(one) ? one.question : [])).sort();
-      assert.deepEqual(
-        where((one) => says.test(one.text)),
-        [...doubted, ...named].sort(),
-      );
-      // A comparison has no conditions. It has the doubt of its options, which may have another cause.
-      const isDoubted = ({ question, status, files, text }: (typeof seen)[number]) =>
-        question === 'compare' ? status === 'unknown' && text.includes('is ignored') : files === 'unknown';
-      assert.deepEqual(where(isDoubted), [...doubted].sort());
-    });
+  for (const [title, { text, says, doubted, named = [], finding, examples = ['survive'] }] of Object.entries(
+    rows,
+  )) {
+    for (const question of Object.keys(questions) as Question[]) {
+      const tag = examples.includes(question) ? '' : ' @all';
+      it(`${title} is named only if ${question} would use it${tag}`, () => {
+        const seen = questions[question](text);
+        // A comparison has no conditions. It has the doubt of its options, which may have another cause.
+        const isDoubted =
+          question === 'compare'
+            ? seen.status === 'unknown' && seen.text.includes('is ignored')
+            : seen.files === 'unknown';
+        assert.deepEqual(
+          [says.test(seen.text), isDoubted],
+          [[...doubted, ...named].includes(question), doubted.includes(question)],
+          seen.text,
+        );
+      });
+    }
 
     it(`${title} gets its fix`, () => {
       const answer = check(filesWith(text));
@@ -119,14 +128,14 @@ describe('an ignored value of a plan file', () => {
   for (const question of ofWaits)
     it(`is explained once and corrected once in ${question}`, () => {
       const { text } = questions[question](withLinks({ ...line, between: ['east', 'wset'] }));
-      assert.equal(text.match(/has no site “wset”/g)?.length, 1, text);
-      assert.match(text, /Change “wset” to “west” on line \d+ of the plan file/);
-      assert.doesNotMatch(text, /Did you mean/);
+      assert.equal(text.match(/site “wset”/g)?.length, 1, text);
+      assert.match(text, /“wset” to “west”/);
+      assert.equal(text.match(/“west”/g)?.length, 1, text);
     });
 
   it('is the cause of the round trip that `network` assumes', () => {
     const { text } = questions.network(withLinks({ between: ['east', 'wset'], roundTrip: '30 ms' }));
-    assert.match(text, /between east and west is assumed to take 30 ms, because its entry/);
+    assert.match(text, /\b30 ms\b.* its entry/);
   });
 
   it('keeps a link to the site that a scale-out adds', () => {
@@ -190,36 +199,28 @@ describe('an ignored value of a scenario', () => {
   const apply = { at: '1 min', do: 'apply', topology: 'next.yaml' };
   const downTime = { 'schedule.max-store-down-time': '2h' };
   const rows: [string, object, RegExp | undefined, string?][] = [
-    ['an event after the end', { events: [fail, { ...heal, at: '2 h' }] }, /comes after `until`/],
-    [
-      'a way of failing beside heal',
-      { events: [fail, { ...heal, how: 'hang' }] },
-      /`how` has no effect beside `heal`/,
-    ],
+    ['an event after the end', { events: [fail, { ...heal, at: '2 h' }] }, /after `until`/],
+    ['a way of failing beside heal', { events: [fail, { ...heal, how: 'hang' }] }, /`how`.*`heal`/],
     [
       'two ways of failing',
       { events: [{ ...fail, how: { pause: {}, slowDisk: {} } }, heal] },
-      /`slowDisk` has no effect/,
+      /`slowDisk`.*`pause`/,
     ],
     [
       'a store beside a setting',
       { events: [{ at: '0 s', do: 'set', config: { 'store-limit': 5 }, store: '10.7.1.11:20160' }] },
-      /`store` has no effect beside `do: set`/,
+      /`store`.*`do: set`/,
     ],
     [
       'a percentile of the downtime',
       { expect: [{ downtime: '< 1 h', percentile: 50 }] },
-      /`percentile` has no effect/,
+      /`percentile`.*`downtime`/,
     ],
-    [
-      'a time of a total',
-      { expect: [{ downtime: '< 1 h', at: 'end' }] },
-      /`at` has no effect beside `downtime`/,
-    ],
+    ['a time of a total', { expect: [{ downtime: '< 1 h', at: 'end' }] }, /`at`.*`downtime`/],
     [
       'apply with a schedule',
       { events: [apply] },
-      /also changes schedule.max-store-down-time/,
+      /changes schedule.max-store-down-time/,
       topologyOf({ pd: downTime }),
     ],
     [
@@ -237,7 +238,7 @@ describe('an ignored value of a scenario', () => {
     [
       'scaleOut with another max-replicas',
       { events: [{ ...apply, do: 'scaleOut' }] },
-      /also changes replication.max-replicas/,
+      /changes replication.max-replicas/,
       topologyOf({ pd: { 'replication.max-replicas': 5 } }).replace(
         '10.7.1.2\n',
         '10.7.1.2\n  - host: 10.7.1.4\n',

@@ -12,12 +12,49 @@ const allQuestions = Object.keys(questions) as Question[];
 const isNewName = ({ kind, path }: Spoiled) =>
   kind === 'nothing' && /(?:tables\.\d+\.name|labels\.region)$/.test(path);
 
-/** The machines all have the same keys, so those of one region stand for the others. */
-const isRepeated = ({ path }: Spoiled) => /^hosts\.10\.7\.[23]/.test(path);
+/** The machines all have the same keys, so the first stands for the others. So does the last end of a link. */
+const isRepeated = ({ path }: Spoiled) => /^hosts\.(?!10\.7\.1\.1)|\.between\.0$/.test(path);
 
-/** The reader refuses each of these in the same way, so each gets three of the questions, in turn. */
+/** These keys take only a word from a list. */
+const wordKeys = /(?:version|costPerQuery|replicaRead|primary|rebuild)$/;
+
+/** The reader refuses each of these in the same way, and one function names it in all answers. */
 const isUnreadable = ({ kind, path }: Spoiled) =>
-  kind === 'unit' || (kind === 'key' && !path.startsWith('hosts.'));
+  kind === 'unit' || (kind === 'key' && !path.startsWith('hosts.')) || wordKeys.test(path);
+
+/** `ignored.slow.test.ts` asks every question about these. */
+const testedElsewhere = [
+  'workload.zone: slip',
+  'workload.tables.1.name: slip',
+  'objectives.survive: slip',
+  'network.links.1: repeat',
+  'network.links.1.between.1: slip',
+  'hardware.tikv.disks.1.path: slip',
+];
+
+/** A landing tries each kind of mistake, and each check that compares a value with the others. */
+const examples = [
+  'workload.data: unit',
+  'workload.qps: key',
+  'workload.costPerQuery: slip',
+  'workload.tables.0: repeat',
+  'workload.events.0: repeat',
+  'objectives.rebuild: slip',
+  'hardware.tikv.disks.1: repeat',
+  'hosts.10.7.1.1: key',
+  'hosts.10.7.1.1.labels.region: slip',
+  'state.fill: unit',
+  'events.0.fail: slip',
+  'events.0.how: slip',
+  'events.1: repeat',
+  'events.3.how.slowDisk.factor: key',
+  'events.4.store: slip',
+  'events.5.topology: nothing',
+  'expect.1.store: slip',
+];
+
+const titleOf = ({ title, path, kind }: Spoiled) =>
+  `is named or changes nothing: ${title}${examples.includes(`${path}: ${kind}`) ? '' : ' @all'}`;
 
 function assertLaw(usual: Seen, seen: Seen, names: readonly string[], question: string): void {
   const isNamed = names.some((name) => seen.text.includes(name));
@@ -38,9 +75,12 @@ describe('a spoiled value of a plan file', () => {
   spoiledCopies(plan)
     .filter((spoiled) => !isNewName(spoiled) && !isRepeated(spoiled))
     .forEach((spoiled, turn) => {
-      it(`is named or changes nothing: ${spoiled.title}`, () => {
+      if (testedElsewhere.includes(`${spoiled.path}: ${spoiled.kind}`)) return;
+      it(titleOf(spoiled), () => {
+        // The mistakes take the questions in turn. So the two wrong names of one value meet all questions together.
+        const stride = isUnreadable(spoiled) ? usual.size : 2;
         [...usual].forEach(([question, answer], index) => {
-          if (isUnreadable(spoiled) && (index + turn) % 3 > 0) return;
+          if ((index + turn) % stride > 0) return;
           // Without any path that holds the data, it is open which one is wrong.
           const names = [...spoiled.names, ...(spoiled.path.endsWith('.path') ? ['`path`'] : [])];
           assertLaw(answer(), questions[question](spoiled.text), names, question);
@@ -55,7 +95,7 @@ describe('a spoiled value of a scenario', () => {
   it('starts from a file without a fault', () => assert.equal(usual().status, 'ok'));
 
   for (const spoiled of spoiledCopies(scenario))
-    it(`is named or changes nothing: ${spoiled.title}`, () => {
+    it(titleOf(spoiled), () => {
       const names = spoiled.kind === 'repeat' ? ['at this time'] : spoiled.names;
       assertLaw(usual(), scenarioScreen(spoiled.text), names, 'simulate');
     });

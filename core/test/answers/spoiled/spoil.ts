@@ -60,9 +60,10 @@ export function spoiledCopies(tree: object, node: unknown = tree, steps: Steps =
             delete parent[key];
           }),
       // The new entry stands first, and has other figures. So the entry that counted until now comes second.
+      // It keeps the bandwidth, because a link that is too narrow starts a long search for remedies.
       isEntry
         ? spoiled('repeat', [steps.at(-1) ?? ''], (list) => {
-            const other = JSON.parse(JSON.stringify(value).replace(/"\d+ (ms|GB|TB|Mbit)/g, '"3 $1'));
+            const other = JSON.parse(JSON.stringify(value).replace(/"\d+ (ms|GB|TB)/g, '"3 $1'));
             (list as unknown as unknown[]).splice(Number(key), 0, other);
           })
         : [],

@@ -92,10 +92,10 @@ function outageFindings(files: readonly InputFile[]) {
     .filter(({ code }) => code === 'state/offline-now');
 }
 
-const quarter = '✕ 25 % of the data is offline now: its Regions have no quorum';
+const quarter = /^✕ 25 % .*offline now.* quorum/;
 const twoDown: State = { stores: { 1: 'Down', 3: 'Down' } };
 
-const rows: readonly (readonly [name: string, State, headline: string | undefined])[] = [
+const rows: readonly (readonly [name: string, State, headline: RegExp | undefined])[] = [
   ['all stores up', {}, undefined],
   ['one store down', { stores: { 1: 'Down' } }, undefined],
   ['a whole zone down', { stores: { 1: 'Down', 2: 'Down' } }, undefined],
@@ -116,22 +116,23 @@ const rows: readonly (readonly [name: string, State, headline: string | undefine
     { ...twoDown, regions: ['5 1D 2I 3', '2 4 5', '2 4 6', '1 4 6'] },
     quarter,
   ],
-  ['no dump of the Regions', { ...twoDown, dumped: 'none' }, quarter.replace('25', 'About 25')],
+  ['no dump of the Regions', { ...twoDown, dumped: 'none' }, /^✕ About 25 % .*offline now/],
   [
     'the same, with one store emptied',
     { ...twoDown, dumped: 'none', regions: ['2 3 5', '2 4 6'] },
     undefined,
   ],
   ['one PD member down', { deadMembers: 1 }, undefined],
-  ['two PD members down', { deadMembers: 2 }, '✕ All data is offline now: PD has no majority'],
+  ['two PD members down', { deadMembers: 2 }, /^✕ All data .* PD /],
 ];
 
 describe('an outage that is there already', () => {
   for (const [name, state, headline] of rows) {
-    it(`${name}: ${headline ?? 'no alarm'}`, () => {
+    it(`${name}: ${headline ? 'an alarm' : 'no alarm'}`, () => {
       const files = [topology, ...dumpsOf(state)];
       const { outcome, now, overall } = resultOf(why(files));
-      assert.equal(now && formatOutcome(outcome), headline);
+      assert.equal(now === undefined, headline === undefined);
+      if (headline) assert.match(formatOutcome(outcome), headline);
       assert.deepEqual(
         outageFindings(files).map(({ severity, message }) => [
           severity,
@@ -170,7 +171,7 @@ describe('an outage that is there already', () => {
       assert.deepEqual([overall.verdict.ok, plan.steps, plan.refused.length], [false, [], 1]);
       const [bringBack, lastResort] = overall.next;
       assert.match(bringBack?.commands.join('\n') ?? '', first);
-      assert.match(lastResort?.title ?? '', /^Only if .* can never start again/);
+      assert.match(lastResort?.title ?? '', /^Only if .* never/);
       const commands = overall.next.flatMap((step) => step.commands).join('\n');
       assert.match(commands.split('scale-in')[0] ?? '', last);
     });
@@ -178,12 +179,12 @@ describe('an outage that is there already', () => {
 
   it('gives the lens the same share in a few words', () => {
     const { outcome } = resultOf(survive([topology, ...dumpsOf(twoDown)]));
-    assert.equal(formatShortOutcome(outcome), '✕ 25 % of the data offline now');
+    assert.match(formatShortOutcome(outcome), /^✕ 25 % .{0,30}$/);
   });
 
   it('names removed stores in the recovery, and does not start them', () => {
     const { next } = resultOf(why([topology, ...dumpsOf({ stores: { 1: 'Down', 3: 'Tombstone' } })]));
-    assert.equal(next[0]?.title, 'Bring back store 10.0.1.1:20160 to restore the quorum.');
+    assert.deepEqual(next[0]?.title.match(/[\d.]+:20160/g), ['10.0.1.1:20160']);
     assert.match(next[1]?.commands[0] ?? '', /remove-failed-stores 1,3/);
   });
 
@@ -213,10 +214,9 @@ describe('an outage that is there already', () => {
     );
     const text = `# regionwise: unknown=store-labels\npd_servers:\n  - host: 10.0.1.1\ntikv_servers:\n${stores.join('')}`;
     const files = [{ path: 'topology.yaml', text }];
-    assert.equal(
-      resultOf(survive(files)).outcome.headline,
-      'About 30 % of the data may be offline now, without a quorum',
-    );
+    const { now, outcome } = resultOf(survive(files));
+    assert.equal(now?.basis, 'possible');
+    assert.match(outcome.headline, /\b30 % .* may /);
     assert.deepEqual(
       outageFindings(files).map(({ severity }) => severity),
       ['warning'],

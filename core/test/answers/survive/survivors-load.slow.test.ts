@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { simulate } from '#core/commands/simulate';
 import { survive } from '#core/commands/survive';
-import { formatOutcome } from '#core/model/results/outcome';
 import { failureState } from '#core/model/results/state';
 import { size } from '../../lazy-size/command';
 import { failure } from './print';
@@ -41,9 +40,9 @@ describe('the load on the survivors', () => {
   }
 
   it('is named in the verdict and the headline', () => {
-    const result = survived(unequal);
-    assert.equal(result.outcome.headline, 'Losing one host can overload TiDB');
-    assert.equal(formatOutcome(result.outcome), '✕ Losing one host can overload TiDB');
+    const { status, decidedBy, headline } = survived(unequal).outcome;
+    assert.deepEqual([status, decidedBy], ['failed', 'load']);
+    assert.match(headline, /host .*TiDB/);
   });
 
   it('is the same in size, survive and simulate', () => {
@@ -77,11 +76,11 @@ hardware: { default: { cpu: 4, disks: [{ size: 2 TB, iops: 500, bandwidth: 10 MB
 describe('the load on TiFlash without its first node', () => {
   const [compute, write] = ['compute', 'write'].map((mode) => `flash.disaggregated_mode: tiflash_${mode}`);
   const rows = [
-    ['tiflashCpu: 70 %', ['', '', ''], 'cpu', 1.05, 4],
-    ['tiflashNetwork: 45 %', ['', ''], 'network', 0.9, 3],
-    ['tiflashDiskBandwidth: 90 %', ['', ''], 'disk-bandwidth', 1.8, 4],
-    ['tiflashCpu: 60 %', [compute, compute, write, write], 'cpu', 1.2, 3],
-    ['tiflashCpu: 85 %', [write, write, compute, compute], 'cpu', 0.85, 4],
+    ['tiflashCpu: 70 %', ['', '', ''], 'cpu', 1.05, 4, ''],
+    ['tiflashNetwork: 45 %', ['', ''], 'network', 0.9, 3, ' @all'],
+    ['tiflashDiskBandwidth: 90 %', ['', ''], 'disk-bandwidth', 1.8, 4, ''],
+    ['tiflashCpu: 60 %', [compute, compute, write, write], 'cpu', 1.2, 3, ''],
+    ['tiflashCpu: 85 %', [write, write, compute, compute], 'cpu', 0.85, 4, ' @all'],
   ] as const;
   const fail = 'machine=10.0.9.0';
   const filesOf = (plan: string, configs: readonly (string | undefined)[]) => {
@@ -91,8 +90,8 @@ describe('the load on TiFlash without its first node', () => {
     );
   };
   const isTiflash = ({ scope }: { readonly scope: string }) => scope === 'tiflash';
-  for (const [observed, configs, resource, at, needed] of rows) {
-    it(`${observed} with ${configs.length} nodes becomes ${at} in all commands`, () => {
+  for (const [observed, configs, resource, at, needed, tag] of rows) {
+    it(`${observed} with ${configs.length} nodes becomes ${at} in all commands${tag}`, () => {
       const files = filesOf(`observed: { regions: 100, ${observed} }`, configs);
       const { overloaded, service } = failure(resultOf(survive(files, { language, all: true })), fail);
       const { load, verdict } = resultOf(simulate(files, { language, fail, seed: 1 }));

@@ -2,14 +2,14 @@ import { randomStream } from '#core/base/random';
 import { assertNear, hourMs, pdCount, topologyOf, yearHours, yearOf } from './year';
 
 describe('a year of failures', () => {
-  for (const [zones, hosts, replicas, hostRate, zoneRate] of [
-    [3, 1, 3, 4, 0],
-    [5, 1, 3, 4, 0],
-    [3, 2, 3, 3, 0],
-    [3, 3, 3, 2, 1],
-    [7, 1, 5, 8, 0],
+  for (const [zones, hosts, replicas, hostRate, zoneRate, tag] of [
+    [3, 1, 3, 4, 0, ''],
+    [5, 1, 3, 4, 0, ''],
+    [3, 2, 3, 3, 0, ' @all'],
+    [3, 3, 3, 2, 1, ''],
+    [7, 1, 5, 8, 0, ' @all'],
   ] as const)
-    it(`agrees with a Monte Carlo simulation of ${replicas} replicas on ${zones} × ${hosts} machines`, () => {
+    it(`agrees with a Monte Carlo simulation of ${replicas} replicas on ${zones} × ${hosts} machines${tag}`, () => {
       const settings = {
         'replication.isolation-level': 'zone',
         'schedule.max-store-down-time': `${rebuildHours}h`,

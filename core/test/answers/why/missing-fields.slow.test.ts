@@ -29,34 +29,43 @@ function claimsOf(text: string, others: ReturnType<typeof otherFilesOf>): string
   return outcome.status === 'ok' ? ['✓', ...decided] : decided;
 }
 
-/** Each row is a form, and the fields to remove. In JSON, a store without `labels` is one that has none. */
-const removals = [
-  ...[...sharedFields, 'used_size', 'slow_score'].map((field) => [asJson, field] as const),
-  ...[...sharedFields, 'labels'].map((field) => [asSql, field] as const),
-  [
-    asSql,
-    'labels',
-    'last_heartbeat_ts',
-    'leader_weight',
-    'region_weight',
-    'leader_size',
-    'region_size',
-  ] as const,
+const fewColumns = [
+  'labels',
+  'last_heartbeat_ts',
+  'leader_weight',
+  'region_weight',
+  'leader_size',
+  'region_size',
 ];
+
+/**
+ * Each row is a form, and the fields to remove. The cases take turns in the form that lacks a shared field. In JSON, a store
+ * without `labels` is one that has none.
+ */
+const removalsIn = (turn: number) => [
+  ...sharedFields.map((field, at) => [(turn + at) % 2 === 0 ? asJson : asSql, field] as const),
+  [asJson, 'used_size'] as const,
+  [asJson, 'slow_score'] as const,
+  [asSql, 'labels'] as const,
+  [asSql, ...fewColumns] as const,
+];
+
+/** A landing tries a cause for the leaders, one for the disks, and an outage. */
+const examples = ['leader-weight-1', 'other-files-1', 'no-quorum-1'];
 
 const recorded = readdirSync(root).filter(
   (name) => /recorded/i.test(read(`${name}/case.json`)) && exists(`${name}/topology.yaml`),
 );
 
 describe('removing a field rules out no cause, proves none and gains no ✓', () => {
-  for (const name of recorded) {
+  for (const [turn, name] of recorded.entries()) {
     const files = ['store.json', 'cured.json', 'state/store.json'].filter((file) =>
       exists(`${name}/${file}`),
     );
-    // A case stands for a cause, so it meets every removal. Its lists, which are of one cluster, share the removals.
-    const rows = files.length > 0 ? eachValueOnce(files, removals) : [];
+    // A case stands for a cause, so it loses every field. Its lists, which are of one cluster, share the removals.
+    const rows = files.length > 0 ? eachValueOnce(files, removalsIn(turn)) : [];
     for (const file of files)
-      it(`${name}/${file}`, () => {
+      it(`${name}/${file}${examples.includes(name) ? '' : ' @all'}`, () => {
         const list: StoreList = JSON.parse(read(`${name}/${file}`));
         const others = file.startsWith('state') ? otherFilesOf(name) : [];
         const [ofJson, ofSql] = [claimsOf(asJson(list), others), claimsOf(asSql(list), others)];

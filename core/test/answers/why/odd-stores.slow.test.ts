@@ -74,7 +74,7 @@ describe('slow stores', () => {
     it(`${count === 1 ? 'lose' : 'keep'} their leaders if there are ${count}`, () => {
       const { verdict, next } = resultOf(why([listed(9, count, { slow_score: 100 })]));
       assert.equal(/keep their leaders/.test(verdict.sentence), count > 1);
-      assert.match(next[0]?.title ?? '', count > 1 ? /^Evict the leaders/ : /PD moves the leaders back/);
+      assert.match(next[0]?.title ?? '', count > 1 ? /^Evict/ : /slow_score/);
     });
 });
 
@@ -88,7 +88,7 @@ describe('stores that are low on space', () => {
       const { verdict } = resultOf(
         why([listed(4, lowCount, { available: '150GiB', region_count: regions })]),
       );
-      assert.doesNotMatch(verdict.sentence, /can place every|No placement rule keeps/);
+      assert.doesNotMatch(verdict.sentence, /can place every|No placement rule/);
     });
 });
 

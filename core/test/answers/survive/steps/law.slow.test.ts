@@ -1,7 +1,18 @@
 import * as fc from 'fast-check';
-import { runs } from '../../../../../tools/mocha/runs';
-import { drawnClusters } from './estate';
+import { costlyRuns } from '../../../../../tools/mocha/runs';
+import { type Drawn, drawnClusters } from './estate';
 import { followSteps } from './owner';
+
+/** Two stores without labels and single PD and TiDB, which are all in one zone. */
+const bare: Drawn = {
+  deployer: 'tiup',
+  goal: 'zone',
+  statedIn: 'plan',
+  levels: '',
+  tikv: '11 12',
+  pd: '11',
+  tidb: '12',
+};
 
 describe('the steps of survive', () => {
   it('end in a ✓ on random small clusters, and blame no label below `host`', () => {
@@ -9,7 +20,7 @@ describe('the steps of survive', () => {
       fc.property(drawnClusters, (drawn) => {
         followSteps(drawn);
       }),
-      runs(400, 40),
+      { ...costlyRuns(400, 8), examples: [[bare], [{ ...bare, deployer: 'operator' }]] },
     );
   });
 });
