@@ -2,13 +2,13 @@ import { strict as assert } from 'node:assert';
 import { cached } from '#core/base/collections/maps';
 import { planKeys } from '#core/input/formats/plan/keys';
 import { type Facts, type Layout, stepsTo, usualFacts } from './cluster';
-import { type Answers, answersFor, findingsOf, type Gauge, read } from './gauges';
-import { rows } from './rows';
+import { type Answers, answersFor, type Gauge, read } from './gauges';
+import { landingKeys, rows } from './rows';
 
 /** Returns true if `check` says at the line of a key, or of one of its parents, that it changes no answer. */
 function isCalledIdle(answers: Answers, path: string): boolean {
   const lines = answers.plan.split('\n');
-  return findingsOf(answers).some(({ code, message, range }) => {
+  return answers.quickFindings().some(({ code, message, range }) => {
     const [key = ''] = message.split(' ');
     return (
       code === 'plan/idle-key' &&
@@ -33,13 +33,17 @@ describe('every stated fact counts', () => {
   it('has a row for each key of the plan', () => {
     const leaves = planKeys.filter(({ type }) => type.kind !== 'map' && type.kind !== 'list');
     assert.deepEqual(Object.keys(rows).sort(), leaves.map(({ path }) => path).sort());
+    assert.deepEqual(
+      landingKeys.filter((path) => !(path in rows)),
+      [],
+    );
   });
 
   const cases = Object.entries(rows).flatMap(([path, some]) =>
     [some].flat().map((row) => ({ path, ...row })),
   );
   for (const { path, from, to, beside, along, layout, up = [], down = [], idle = false } of cases)
-    it(`${path}: ${to} ${idle ? 'is reported as idle' : 'moves its answers'}`, () => {
+    it(`${path}: ${to} ${idle ? 'is reported as idle' : 'moves its answers'}${landingKeys.includes(path) ? '' : ' @all'}`, () => {
       assert.ok(idle || up.length + down.length > 0, 'the row expects nothing');
       const needsEstimate = [...up, ...down].some((gauge) => ofRegions.test(gauge));
       const facts = {

@@ -7,7 +7,7 @@ import { serverSections } from '#core/input/schemas/tiup/topology';
 import { systemVariables } from '#core/input/schemas/variables/catalogue';
 import { usualFacts } from './cluster';
 import { type Answers, answersFor, read } from './gauges';
-import { settingRows, shapingKeys } from './setting-rows';
+import { landingSettings, settingRows, shapingKeys } from './setting-rows';
 
 const allKeys: readonly (readonly [KeyOwner, string])[] = [
   ...configComponents.flatMap((owner) =>
@@ -32,10 +32,14 @@ describe('every setting that is called counted', () => {
         .map((name) => name.replace(/^\w+_servers /, 'tiup '))
         .sort(),
     );
+    assert.deepEqual(
+      landingSettings.filter((name) => !(name in settingRows)),
+      [],
+    );
   });
 
   for (const [name, [value, way, gauge, { facts: own, beside, layout } = {}]] of Object.entries(settingRows))
-    it(`${name} = ${JSON.stringify(value)} ${way} ${gauge}`, () => {
+    it(`${name} = ${JSON.stringify(value)} ${way} ${gauge}${landingSettings.includes(name) ? '' : ' @all'}`, () => {
       // A simulation moves each Region, so it takes a fraction of the time with so few.
       const facts = { ...usualFacts, ...(!gauge.startsWith('size.') && { 'observed.regions': 300 }), ...own };
       const usual = cached(known, JSON.stringify([facts, beside, layout]), () =>

@@ -1,10 +1,22 @@
 /** Asks the six commands about a plan, and reads single numbers, the *gauges*, from their answers. */
 import { strict as assert } from 'node:assert';
 import { cached } from '#core/base/collections/maps';
+import { once } from '#core/base/collections/remembered';
 import { sum } from '#core/base/collections/sum';
-import { change, check, design, network, type Outcome, simulate, survive } from '#core/index';
+import { render } from '#core/base/messages/message';
+import type { Result } from '#core/base/result';
+import { toEnd } from '#core/base/steps';
+import { analyse } from '#core/check/analyse';
+import { checkedFilesOf } from '#core/check/check';
+import { change } from '#core/commands/change';
+import { network } from '#core/commands/network/network';
+import { simulate, simulateScenario } from '#core/commands/simulate';
+import { survive } from '#core/commands/survive';
+import { designing } from '#core/generate/design/design';
+import { designNewCluster } from '#core/generate/design/new-cluster';
+import { readWish } from '#core/generate/design/wish';
 import type { SimulateResult, Warned } from '#core/model/results/results';
-import { size } from '../../lazy-size/library';
+import { size } from '../../lazy-size/command';
 import {
   type Facts,
   type Layout,
@@ -17,14 +29,13 @@ import {
   topologyOf,
 } from './cluster';
 
-function once<Result>(ask: () => Outcome<Result>): () => Result {
-  let answer: Outcome<Result> | undefined;
-  return () => {
-    answer ??= ask();
-    if (!answer.ok) assert.fail(answer.problem);
-    return answer.result;
-  };
+const options = { language: 'en' } as const;
+
+function resultOf<Answer>(answer: Result<Answer>): Answer {
+  return answer.ok ? answer.result : assert.fail(render(answer.problem, 'en'));
 }
+
+const asked = <Answer>(ask: () => Result<Answer>) => once(() => resultOf(ask()));
 
 const scaleOut = {
   path: 'out.yaml',
@@ -42,7 +53,7 @@ const scenarios: Readonly<Record<string, string>> = {
   cut: 'events: [{ at: 1 s, fail: "link=z1:z2" }]\nuntil: 1 h',
   away: `events: [{ at: 0 s, do: write, rate: 40 MB/s, for: 20 min }, { at: 1 s, fail: "${lostStore}" }]\nuntil: 20 min`,
   split: 'events: [{ at: 0 s, do: split, table: orders, regions: 64 }]\nuntil: 3 h',
-  spread: 'events: [{ at: 0 s, do: write, table: orders, rate: 600 MB/s, for: 2 h }]\nuntil: 2 h',
+  spread: 'events: [{ at: 0 s, do: write, table: orders, rate: 600 MB/s, for: 30 min }]\nuntil: 30 min',
   burst: 'events: [{ at: 0 s, do: write, rate: 400 MB/s, for: 1 h }]\nuntil: 1 h',
 };
 
@@ -61,37 +72,47 @@ export function answersFor(
     ...(layout === 'with a policy' ? [{ path: 'policies.sql', text: policy }] : []),
   ];
   const files = filesWithout();
-  const simulated = new Map<string, () => SimulateResult>();
+  const simulated = new Map<string, SimulateResult>();
   const scenario = (name: string) => {
     const text = `topology: a.yaml\n${scenarios[name]}\n`;
     const more = [{ path: 'a.scenario.yaml', text }, ...(text.includes('out.yaml') ? [scaleOut] : [])];
-    const ask = () => simulate([...files, ...more], { scenario: 'a.scenario.yaml' });
-    return cached(simulated, name, () => once(ask))();
+    const ask = () => simulateScenario([...files, ...more], { ...options, scenario: 'a.scenario.yaml' });
+    return cached(simulated, name, () => resultOf(ask()));
   };
+  const simulation = (request: Partial<Parameters<typeof simulate>[1]>) =>
+    asked(() => simulate(files, { ...options, seed: 1, how: 'crash', fail: '', ...request }));
+  // No gauge reads a fix, and each would be tried on the files.
+  const findings = (withoutSamples: boolean) =>
+    once(() =>
+      checkedFilesOf(analyse(files, { ...options, withoutSamples }), new Map()).flatMap(
+        (file) => file.findings,
+      ),
+    );
   return {
     scenario,
-    network: once(() => network(files)),
-    powerLoss: once(() => simulate(files, { fail: lostStore, how: 'power', untilMs: 600_000 })),
-    pdLoss: once(() =>
-      simulate(files, { fail: 'pd=10.0.1.1:2379', pdLeader: '10.0.1.1:2379', untilMs: 600_000 }),
-    ),
-    shortLoss: once(() => simulate(files, { fail: lostStore, healsMs: 120_000, untilMs: 600_000 })),
+    network: asked(() => network(files, options)),
+    powerLoss: simulation({ fail: lostStore, how: 'power', untilMs: 600_000 }),
+    pdLoss: simulation({ fail: 'pd=10.0.1.1:2379', pdLeader: '10.0.1.1:2379', untilMs: 600_000 }),
+    shortLoss: simulation({ fail: lostStore, healsMs: 120_000, untilMs: 600_000 }),
     plan: plan.text,
-    size: once(() => size(files)),
-    survive: once(() => survive(files)),
-    simulate: once(() => simulate(files, { fail: lostStore })),
-    tiflashLoss: once(() => simulate(files, { fail: lostTiflash })),
-    writes: once(() => simulate(files, { writes: true, untilMs: 3_600_000 })),
-    change: once(() => change(files, filesWithout(lostStore))),
-    edit: once(() => change(files.with(1, { ...plan, text: earlierPlan ?? plan.text }), files)),
-    design: once(() => design([plan])),
-    check: once(() => check(files)),
+    size: asked(() => size(files, options)),
+    // A row of `overview` has the outcome and the year, and judges no pairs of failures.
+    survive: asked(() => survive(files, { ...options, shown: 'row' })),
+    simulate: simulation({ fail: lostStore }),
+    tiflashLoss: simulation({ fail: lostTiflash }),
+    writes: simulation({ writes: true, untilMs: 3_600_000 }),
+    change: asked(() => change({ today: files, wanted: filesWithout(lostStore) }, options)),
+    edit: asked(() =>
+      change({ today: files.with(1, { ...plan, text: earlierPlan ?? plan.text }), wanted: files }, options),
+    ),
+    design: asked(() => toEnd(designing(plan, { ...options, onlyCheapest: true, isBrief: true }))),
+    cheapest: once(() => toEnd(designNewCluster(resultOf(readWish(plan, options)))).found?.design),
+    findings: findings(false),
+    quickFindings: findings(true),
   };
 }
 
 export type Answers = ReturnType<typeof answersFor>;
-
-export const findingsOf = ({ check }: Answers) => check().files.flatMap(({ findings }) => findings);
 
 const weights = { ok: 0, unknown: 1, warning: 10, failed: 100 };
 const troubleOf = ({ outcome }: Warned) => sum(outcome.conditions.map(({ status }) => weights[status]));
@@ -156,15 +177,12 @@ const gauges = {
   /** The risks and refusals of changing only the plan. `change` reports what gets worse, and not what was short before. */
   'change.risks': ({ edit }) => edit().risks.length + edit().refused.length,
   'change.trouble': ({ change }) => troubleOf(change()) + change().risks.length,
-  'design.cost': ({ design }) => design().designs[0]?.costPerMonth ?? Infinity,
-  'design.trouble': ({ design }) => troubleOf(design()),
+  'design.cost': ({ cheapest }) => cheapest()?.costPerMonth ?? Infinity,
+  'design.trouble': ({ design }) => troubleOf(design().result),
   /** The nodes on machines of this name, or in the zone of this name. */
-  'design.nodes': ({ design }, name) =>
-    sum(
-      design().designs[0]?.nodes.map((one) => (one.machine === name ? one.count : (one.byZone[name] ?? 0))) ??
-        [],
-    ),
-  'check.findings': (answers) => findingsOf(answers).filter(({ code }) => code !== 'plan/idle-key').length,
+  'design.nodes': ({ cheapest }, name) =>
+    sum(cheapest()?.nodes.map((one) => (one.machine === name ? one.count : (one.byZone[name] ?? 0))) ?? []),
+  'check.findings': ({ findings }) => findings().filter(({ code }) => code !== 'plan/idle-key').length,
 } satisfies Record<string, (answers: Answers, name: string) => number>;
 
 export type Gauge = `${keyof typeof gauges}${'' | `:${string}`}`;

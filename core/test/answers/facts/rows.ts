@@ -42,6 +42,10 @@ const tiflashCpu: Gauge[] = ['size.nodes:tiflash', 'simulate.load:tiflash/cpu', 
 const tiflashDeadline: Gauge[] = ['size.nodes:tiflash', 'design.cost', ...unmetDemand];
 const latency: Gauge[] = ['size.figure:latency.p99', 'simulate.downtime', 'design.cost', ...shortage];
 
+/** All commands read one description of the cluster. So if another key's row follows a figure into all answers, `size` is enough. */
+const ofSize = (gauges: readonly Gauge[]) => gauges.filter((gauge) => gauge.startsWith('size.'));
+const moreStores = ofSize(moreData);
+
 const noData = { 'workload.data': undefined };
 const noQueries = { 'workload.qps': undefined };
 const busy = { 'workload.qps': 200_000 };
@@ -67,22 +71,22 @@ const allInPlaceOf = (kind: string) => ({
 // biome-ignore format: One row a line is easier to check.
 const workload: Rows = {
   data: [{ to: '30 TB', up: moreData }, { to: '20 GB', down: copying }],
-  innodbSize: { from: '2 TB', to: '40 TB', beside: noData, up: moreData },
-  exportSize: { from: '1 TB', to: '30 TB', beside: noData, up: moreData },
-  sizeOnDisk: { from: '2 TB', to: '30 TB', beside: noData, up: moreData },
+  innodbSize: { from: '2 TB', to: '40 TB', beside: noData, up: moreStores },
+  exportSize: { from: '1 TB', to: '30 TB', beside: noData, up: moreStores },
+  sizeOnDisk: { from: '2 TB', to: '30 TB', beside: noData, up: [...moreStores, 'design.cost'] },
   hotData: { from: '1 %', to: '100 %', up: ['size.figure:memory.forHotData', 'size.figure:tikv.diskTraffic'], down: ['size.figure:memory.cacheShare'] },
   growth: { to: '2000 %/year', beside: { ...noQueries, 'workload.growth': '1 %/year' }, up: ['size.nodes:tikv', 'size.trouble', 'simulate.written', 'design.cost', 'check.findings'] },
   qps: { to: 600_000, up: ['size.nodes:tidb', 'simulate.written', ...tikvCpu, ...overload] },
   qpsGrowth: { to: '2000 %/year', up: ['size.nodes:tidb', 'size.trouble', 'design.cost', 'check.findings'] },
   connections: { to: 500_000, up: ['size.nodes:tidb', 'design.cost', ...overload] },
-  tableCount: { to: 200_000, layout: 'no merges', up: ['size.memory:tidb', 'size.figure:regions.count', ...copying] },
+  tableCount: { to: 200_000, layout: 'no merges', up: ['size.memory:tidb', 'size.figure:regions.count'] },
   cdc: { to: 1e6, up: ['size.nodes:ticdc', 'design.cost', ...unmetDemand] },
   reads: { to: '0 %', beside: busy, up: [...tikvCpu, 'simulate.written'] },
-  'statements.pointGet': { ...allInPlaceOf('write'), down: [...tikvCpu, 'simulate.written'] },
-  'statements.rangeScan': { ...allInPlaceOf('pointGet'), up: tikvCpu },
+  'statements.pointGet': { ...allInPlaceOf('write'), down: ['size.use:tikv/cpu', 'simulate.written'] },
+  'statements.rangeScan': { ...allInPlaceOf('pointGet'), up: ofSize(tikvCpu) },
   'statements.write': { ...allInPlaceOf('pointGet'), up: [...tikvCpu, 'simulate.written'] },
   costPerQuery: { to: 'heavy', beside: busy, up: ['size.nodes:tidb', 'simulate.load:tidb/cpu', 'design.cost'] },
-  autocommit: { to: '100 %', beside: busy, up: tikvCpu },
+  autocommit: { to: '100 %', beside: busy, up: ofSize(tikvCpu) },
   // Reads in the own zone pay for no traffic between zones.
   replicaRead: { to: 'closest-replicas', beside: { ...p99, 'prices.traffic': '1 USD/GB' }, down: ['size.cost', 'design.cost'] },
   // One of the three TiDB servers gets all queries.
@@ -90,19 +94,19 @@ const workload: Rows = {
   // The cluster's SQL file gives the table `archive` five replicas.
   'tables[].name': { to: 'archive', beside: table, layout: 'with a policy', up: ['size.figure:storage.replicated', 'simulate.copied'] },
   'tables[].rows': { to: 4e11, beside: table, up: moreData },
-  'tables[].row': { to: '2 kB', beside: table, up: moreData },
-  'tables[].size': { to: '40 TB', beside: table, up: moreData },
-  'tables[].indexes': { to: 40, beside: table, up: moreData },
+  'tables[].row': { to: '2 kB', beside: table, up: moreStores },
+  'tables[].size': { to: '40 TB', beside: table, up: [...moreStores, 'design.cost'] },
+  'tables[].indexes': { to: 40, beside: table, up: moreStores },
   'tables[].primary': { to: 'auto_increment', beside: table, up: ['size.figure:table.hotShare', 'simulate.hottest'] },
   'tables[].keyType': { to: 'other', beside: { ...table, 'workload.tables[].primary': 'auto_increment' }, down: ['simulate.autoRandom'] },
-  'tables[].clustered': { to: false, beside: { ...table, 'workload.tables[].primary': 'random' }, up: ['size.figure:storage.logical', 'simulate.hottest', ...copying] },
-  'tables[].partitions': { to: 8192, beside: table, up: ['size.figure:regions.count', ...copying] },
+  'tables[].clustered': { to: false, beside: { ...table, 'workload.tables[].primary': 'random' }, up: ['size.figure:storage.logical', 'simulate.hottest'] },
+  'tables[].partitions': { to: 8192, beside: table, up: ['size.figure:regions.count'] },
   'tables[].tiflash': { to: 8, beside: inTiflash, up: ['size.nodes:tiflash', 'design.cost', ...shortage] },
   'analytics[].rows': { to: 1e11, beside: analytics, up: tiflashCpu },
-  'analytics[].perHour': { to: 10_000, beside: analytics, up: tiflashCpu },
-  'analytics[].cpuTime': { from: '1 s', to: '2 h', beside: { ...analytics, 'workload.analytics[].rows': undefined }, up: tiflashCpu },
-  'analytics[].costPerQuery': { from: 'simple', to: 'heavy', beside: { ...analytics, 'workload.analytics[].perHour': 400 }, up: tiflashCpu },
-  'analytics[].atOnce': { to: 100, beside: deadline, up: tiflashDeadline },
+  'analytics[].perHour': { to: 10_000, beside: analytics, up: ofSize(tiflashCpu) },
+  'analytics[].cpuTime': { from: '1 s', to: '2 h', beside: { ...analytics, 'workload.analytics[].rows': undefined }, up: ofSize(tiflashCpu) },
+  'analytics[].costPerQuery': { from: 'simple', to: 'heavy', beside: { ...analytics, 'workload.analytics[].perHour': 400 }, up: ofSize(tiflashCpu) },
+  'analytics[].atOnce': { to: 100, beside: deadline, up: ofSize(tiflashDeadline) },
   'analytics[].within': { to: '1 s', beside: deadline, up: tiflashDeadline },
 };
 
@@ -114,7 +118,7 @@ const observed: Rows = {
   otherFiles: { to: '1.5 TB', beside: { 'observed.storeUsed': '400 GB' }, up: ['size.nodes:tikv', ...overload] },
   tiflashUsed: { from: '100 GB', to: '50 TB', beside: inTiflash, up: ['size.nodes:tiflash'] },
   ingest: { to: '500 MB/s', up: ['size.figure:tikv.diskTraffic', 'simulate.written'] },
-  qps: { to: 1000, beside: { 'observed.tikvCpu': '20 %' }, up: ['size.nodes:tikv', ...overload] },
+  qps: { to: 1000, beside: { 'observed.tikvCpu': '20 %' }, up: ['size.nodes:tikv', 'size.trouble'] },
   cacheHitRate: { from: '99 %', to: '1 %', up: ['size.figure:tikv.diskTraffic'] },
   // The same hit rate on larger caches means more misses on today's.
   blockCaches: { from: '100 GiB', to: '10 TiB', beside: { 'observed.cacheHitRate': '99 %' }, up: ['size.figure:tikv.diskTraffic'] },
@@ -124,15 +128,15 @@ const observed: Rows = {
   tiflashDiskBandwidth: { to: '100 %', beside: inTiflash, up: ['size.nodes:tiflash', ...overload] },
   tiflashNetwork: { to: '100 %', beside: inTiflash, up: ['size.nodes:tiflash', ...overload] },
   // The same mean on more nodes or cores is a larger total. With fewer copies, the same bytes are more data.
-  'cpuSkew.tikv': { from: 1, to: 6, beside: { 'observed.tikvCpu': '20 %' }, up: ['size.nodes:tikv', ...overload] },
-  'cpuSkew.tidb': { from: 1, to: 3, beside: { 'observed.tidbCpu': '40 %' }, up: ['size.nodes:tidb', ...overload] },
-  'nodes.tikv': { from: 6, to: 30, beside: { 'observed.storeUsed': '400 GB' }, up: ['size.nodes:tikv', ...overload] },
-  'nodes.tidb': { from: 3, to: 30, beside: { 'observed.tidbCpu': '20 %' }, up: ['size.nodes:tidb', ...overload] },
-  'nodes.tiflash': { from: 3, to: 30, beside: { ...inTiflash, 'observed.tiflashCpu': '20 %' }, up: ['size.nodes:tiflash', ...overload] },
-  'cores.tikv': { from: 96, to: 960, beside: { 'observed.tikvCpu': '20 %' }, up: ['size.nodes:tikv', ...overload] },
-  'cores.tidb': { from: 48, to: 480, beside: { 'observed.tidbCpu': '20 %' }, up: ['size.nodes:tidb', ...overload] },
-  'cores.tiflash': { from: 48, to: 480, beside: { ...inTiflash, 'observed.tiflashCpu': '20 %' }, up: ['size.nodes:tiflash', ...overload] },
-  replicas: { from: 3, to: 1, beside: { 'observed.storeUsed': '600 GB' }, up: ['size.nodes:tikv', ...overload] },
+  'cpuSkew.tikv': { from: 1, to: 6, beside: { 'observed.tikvCpu': '20 %' }, up: ['size.nodes:tikv', 'size.trouble'] },
+  'cpuSkew.tidb': { from: 1, to: 3, beside: { 'observed.tidbCpu': '40 %' }, up: ['size.nodes:tidb', 'size.trouble'] },
+  'nodes.tikv': { from: 6, to: 30, beside: { 'observed.storeUsed': '400 GB' }, up: ['size.nodes:tikv', 'size.trouble'] },
+  'nodes.tidb': { from: 3, to: 30, beside: { 'observed.tidbCpu': '20 %' }, up: ['size.nodes:tidb', 'size.trouble'] },
+  'nodes.tiflash': { from: 3, to: 30, beside: { ...inTiflash, 'observed.tiflashCpu': '20 %' }, up: ['size.nodes:tiflash', 'size.trouble'] },
+  'cores.tikv': { from: 96, to: 960, beside: { 'observed.tikvCpu': '20 %' }, up: ['size.nodes:tikv', 'size.trouble'] },
+  'cores.tidb': { from: 48, to: 480, beside: { 'observed.tidbCpu': '20 %' }, up: ['size.nodes:tidb', 'size.trouble'] },
+  'cores.tiflash': { from: 48, to: 480, beside: { ...inTiflash, 'observed.tiflashCpu': '20 %' }, up: ['size.nodes:tiflash', 'size.trouble'] },
+  replicas: { from: 3, to: 1, beside: { 'observed.storeUsed': '600 GB' }, up: ['size.nodes:tikv', 'size.trouble'] },
   ...Object.fromEntries(memoryRoles.map((role) => [`${role}Memory`, { to: '63.9 GiB', up: ['size.trouble', 'check.findings'] }])),
 };
 
@@ -142,7 +146,7 @@ const goals: Rows = {
   version: { to: 'v7.5.0', up: ['size.figure:regions.count', ...copying] },
   // The textbook knows no compression. It is a rule for buying, and does not change the bytes that a simulation copies.
   profile: { to: 'textbook', up: ['size.nodes:tikv', 'design.cost'] },
-  'formulas.*': { to: 5, up: moreData },
+  'formulas.*': { to: 5, up: [...moreStores, 'design.cost'] },
   proxy: { to: 'tiproxy', layout: 'no TiProxy', up: ['size.nodes:tiproxy', 'design.cost', ...shortage] },
   // Two of the three PD are in z2.
   'objectives.survive': { to: 'zone', beside: { 'hosts.*.labels.*': 'z2' }, up: [...missedObjective, 'survive.trouble'] },
@@ -173,9 +177,9 @@ const schedule = { ...inTiflash, 'schedule.computeNodes': [{ hours: '0-1', repli
 
 // biome-ignore format: One row a line is easier to check.
 const surroundings: Rows = {
-  'network.host': { to: '1 s', beside: p99, up: latency },
+  'network.host': { to: '1 s', beside: p99, up: [...ofSize(latency), 'simulate.downtime'] },
   'network.zone': { to: '1 s', beside: p99, up: latency },
-  'network.region': { to: '1 s', beside: { ...p99, 'objectives.survive': 'region' }, layout: 'in regions', up: latency },
+  'network.region': { to: '1 s', beside: { ...p99, 'objectives.survive': 'region' }, layout: 'in regions', up: [...ofSize(latency), 'simulate.downtime'] },
   'network.links[].between[]': { from: 'z9', to: 'z2', beside: { ...p99, 'network.links': [{ between: ['z9', 'z1'], roundTrip: '1 s' }] }, up: ['size.figure:latency.p99'] },
   'network.links[].roundTrip': { from: '1 ms', to: '1 s', beside: { ...p99, ...link }, up: ['size.figure:latency.p99', ...shortage] },
   'network.links[].bandwidth': { from: '100 Gbit/s', to: '1 Mbit/s', beside: link, up: ['size.trouble'] },
@@ -234,8 +238,15 @@ const weakMachines: Readonly<Record<SizedRole, { cores: Effect; space: Effect; s
   monitoring: { cores: { up: shortage, down: ['size.cores:monitoring'] }, space: { up: shortage }, speed: [idle] },
 };
 
-/** Returns the rows for the machines of a role under `parent`. */
+const inSizeAlone = ({ up = [], down = [], ...effect }: Effect): Effect => ({
+  ...effect,
+  up: ofSize(up),
+  down: ofSize(down),
+});
+
+/** Returns the rows for the machines of a role under `parent`. Only the role's own keys are followed into all answers. */
 function machineRows(parent: string, role: SizedRole): Rows {
+  const narrowed = (effect: Effect) => (parent === `hardware.${role}` ? effect : inSizeAlone(effect));
   const { cores, space, speed } = weakMachines[role];
   const beside = role === 'tiflash' ? analytics : role === 'ticdc' ? { 'workload.cdc': 20_000 } : {};
   const small = role === 'tikv' || role === 'tiflash' ? '100 GB' : '100 MB';
@@ -248,26 +259,26 @@ function machineRows(parent: string, role: SizedRole): Rows {
   const inPlace = parent === 'hosts.*' && { 'objectives.repair': 'in-place' };
   const oneDisk = withDisks({ size: '2 TB' });
   const slow = (to: unknown) =>
-    speed.map((effect) => ({ ...effect, to, beside: { ...oneDisk, ...effect.beside } }));
+    speed.map((effect) => ({ ...narrowed(effect), to, beside: { ...oneDisk, ...effect.beside } }));
   const pinned: Effect = role === 'monitoring' ? idle : { up: [`size.use:${role}/cpu`] };
   return under(parent, {
-    cpu: { to: 0.1, beside, ...cores },
+    cpu: { to: 0.1, beside, ...narrowed(cores) },
     // The type gives 2 cores and 1.8 GiB, unless figures beside it win.
     type: {
       from: 'n2-standard-16',
       to: 'n1-highcpu-2',
       beside: { ...beside, [`${parent}.cpu`]: undefined, [`${parent}.memory`]: undefined },
-      up: shortage,
+      up: ofSize(shortage),
     },
     numa: { to: 64, beside, layout: 'pinned to NUMA', ...pinned },
-    memory: { to: '100 MB', beside, up: shortage },
-    disk: { to: small, beside: { ...beside, ...inPlace }, ...space },
-    'disks[].size': { to: small, beside: { ...oneDisk, ...inPlace }, ...space },
+    memory: { to: '100 MB', beside, ...narrowed({ up: shortage }) },
+    disk: { to: small, beside: { ...beside, ...inPlace }, ...narrowed(space) },
+    'disks[].size': { to: small, beside: { ...oneDisk, ...inPlace }, ...inSizeAlone(space) },
     // The small disk is mounted at the topology's `global.data_dir`.
     'disks[].path': {
       to: '/data1',
       beside: { ...withDisks({ path: '/other', size: small }, { path: '/', size: '2 TB' }), ...inPlace },
-      ...space,
+      ...inSizeAlone(space),
     },
     'disks[].iops': slow(10),
     'disks[].bandwidth': slow('2 MB/s'),
@@ -281,12 +292,7 @@ function under(parent: string, children: Rows): Rows {
 const event = { asOf: '2027-01-01', 'workload.events[].from': '2027-06-01' };
 const sale = { ...event, 'workload.events[].qps': 600_000 };
 const laterSale = { ...sale, 'workload.events[].from': '2028-06-01' };
-const load: Row = {
-  from: '1 GB',
-  to: '40 TB',
-  beside: event,
-  up: ['size.nodes:tikv', 'size.trouble', 'design.cost'],
-};
+const load: Row = { from: '1 GB', to: '40 TB', beside: event, up: moreStores };
 const moreTidb: Gauge[] = ['size.nodes:tidb', 'size.trouble', 'design.cost'];
 
 // biome-ignore format: One row a line is easier to check.
@@ -294,11 +300,11 @@ const time: Rows = {
   asOf: { to: '2028-01-01', beside: laterSale, up: moreTidb },
   'workload.growthOnDisk': { to: '100 GB/day', up: ['size.nodes:tikv', 'size.trouble', 'design.cost', 'check.findings'] },
   'workload.events[].name': { to: 'Harvest', beside: sale, up: ['size.mentions:Harvest'] },
-  'workload.events[].from': { to: '2027-06-01', beside: laterSale, up: moreTidb },
+  'workload.events[].from': { to: '2027-06-01', beside: laterSale, up: ofSize(moreTidb) },
   // The bill is that of the last month, so it has the traffic of a sale only if that lasts.
   'workload.events[].until': { to: '2027-06-02', beside: { ...sale, 'prices.list': 'aws' }, down: ['size.cost'] },
   'workload.events[].qps': { from: 10, to: 600_000, beside: event, up: moreTidb },
-  ...under('workload.events[]', { data: load, innodbSize: load, exportSize: load, sizeOnDisk: load }),
+  ...under('workload.events[]', { data: { ...load, up: [...moreStores, 'design.cost'] }, innodbSize: load, exportSize: load, sizeOnDisk: load }),
   'objectives.horizon': { to: '2 years', beside: laterSale, up: moreTidb },
   'objectives.leadTime': { to: '6 weeks', beside: sale, down: ['size.daysToOrder'] },
 };
@@ -314,3 +320,37 @@ export const rows: Rows = {
   ...Object.fromEntries(sizedRoles.flatMap((role) => Object.entries(machineRows(`hardware.${role}`, role)))),
   ...time,
 };
+
+/** The keys whose rows a landing runs: cheap ones from each part of the plan, and those that an answer can easily ignore. */
+export const landingKeys: readonly string[] = [
+  'workload.hotData',
+  'workload.tableCount',
+  'workload.connections',
+  'workload.autocommit',
+  'workload.tables[].indexes',
+  'workload.tables[].keyType',
+  'workload.analytics[].perHour',
+  'workload.events[].until',
+  'observed.tiflashUsed',
+  'observed.blockCaches',
+  'observed.cpuSkew.tikv',
+  'observed.nodes.tikv',
+  'observed.cores.tidb',
+  'observed.replicas',
+  'objectives.rpo',
+  'objectives.rebuild',
+  'objectives.budget',
+  'objectives.leadTime',
+  'network.links[].bandwidth',
+  'failures.repair',
+  'prices.s3',
+  'schedule.computeNodes[].hours',
+  'catalogue[].iops',
+  'hosts.*.numa',
+  'hardware.pd.cpu',
+  'hardware.pd.disk',
+  'hardware.tidb.disk',
+  'hardware.ticdc.disk',
+  'hardware.monitoring.cpu',
+  'hardware.monitoring.disk',
+];

@@ -288,3 +288,31 @@ export const settingRows: Readonly<Record<string, SettingRow>> = {
 /** These say where the nodes are and which roles they have. They make another cluster, which the tests of each answer do. */
 export const shapingKeys =
   /labels$|^tiup host$|replication-mode\.|flash\.disaggregated_mode$|storage\.s3\.bucket$/;
+
+/** The settings whose rows a landing runs: a cheap one for most of the models that read settings. */
+export const landingSettings: readonly string[] = [
+  'pd lease',
+  'pd label-property',
+  'pd replication.isolation-level',
+  'pd schedule.enable-replace-offline-replica',
+  'pd schedule.tolerant-size-ratio',
+  'pd schedule.split-merge-interval',
+  'pd schedule.enable-cross-table-merge',
+  'tikv in-memory-engine.enable',
+  'tikv raft-engine.enable',
+  'tikv raft-engine.purge-threshold',
+  'tikv rocksdb.defaultcf.titan.discardable-ratio',
+  'tikv rocksdb.writecf.block-cache-size',
+  'tikv rocksdb.writecf.dynamic-level-bytes',
+  'tikv rocksdb.rate-bytes-per-sec',
+  'tikv quota.foreground-cpu-time',
+  'tikv server.snap-io-max-bytes-per-sec',
+  'tikv server.grpc-keepalive-time',
+  'tikv server.graceful-shutdown-timeout',
+  'tidb instance.max_connections',
+  'tiflash profiles.default.max_memory_usage_for_all_queries',
+  'tiproxy proxy.conn-buffer-size',
+  'tidb_servers resource_control.cpu_quota',
+  'monitoring_servers storage_retention_size',
+  'variable tidb_enable_prepared_plan_cache',
+];
