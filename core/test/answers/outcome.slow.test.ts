@@ -5,7 +5,13 @@ import { filesOf } from '../model/capacity/clusters';
 
 describe('the status of survive, simulate, size and why, and the finding at the objective', () => {
   const plan = 'workload: { data: 100 GB, qps: 1000 }\nobjectives: { survive: zone }';
-  const rows: readonly (readonly [string, from: string | RegExp, to: string, expected: string])[] = [
+  const rows: readonly (readonly [
+    string,
+    from: string | RegExp,
+    to: string,
+    expected: string,
+    tag?: ' @all',
+  ])[] = [
     ['all is known', '', '', 'ok ok ok ok'],
     [
       'PD’s zones are unknown',
@@ -14,7 +20,7 @@ describe('the status of survive, simulate, size and why, and the finding at the 
       'unknown unknown unknown unknown plan/objective-unknown',
     ],
     ['the disks are unknown', ', disk: 1 TB', '', 'ok ok unknown unknown'],
-    ['the workload is unknown', /workload.*/, '', 'ok ok unknown unknown'],
+    ['the workload is unknown', /workload.*/, '', 'ok ok unknown unknown', ' @all'],
     [
       'guessed cores decide',
       /qps: 1000(.*)cpu: 10, /s,
@@ -32,11 +38,12 @@ describe('the status of survive, simulate, size and why, and the finding at the 
       '10.0.2.201: { labels: { zone: z2',
       '10.0.2.201: { labels: { zone: z1',
       'failed failed failed failed plan/objective-missed',
+      ' @all',
     ],
     ['TiUP refuses the file', 'status_port: 20180', 'status_port: 20160', 'failed failed failed failed'],
   ];
-  for (const [name, from, to, expected] of rows) {
-    it(`${name}: ${expected}`, () => {
+  for (const [name, from, to, expected, tag = ''] of rows) {
+    it(`${name}: ${expected}${tag}`, () => {
       const files = filesOf({ tikv: [2, 2, 2] }, plan).map((file) => ({
         ...file,
         text: file.text.replace(from, to),

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { questions, tightRepair } from './drawn';
 import { contradiction } from './stories';
 
@@ -10,7 +10,7 @@ describe('the commands on one cluster', () => {
       fc.property(questions, (question) => assert.equal(contradiction(question), undefined)),
       // To shrink a cluster takes minutes: its files say enough.
       {
-        ...runs(40, 2),
+        ...costlyRuns(40, 2),
         endOnFailure: true,
         examples: [[tightRepair]],
       },

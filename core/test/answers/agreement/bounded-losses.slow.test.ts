@@ -1,19 +1,24 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
+import { nodesLost } from '#core/answers/judge/damage';
+import { survivalModels } from '#core/answers/judge/model';
+import { haveOneState } from '#core/answers/judge/one-state';
+import { checkersLackRoom } from '#core/answers/judge/repair-problem';
 import { groupBy } from '#core/base/collections/maps';
 import { sum } from '#core/base/collections/sum';
+import { openWithFlags, sizeAnswer } from '#core/commands/size';
 import { survive } from '#core/index';
 import { singleFailures } from '#core/model/capacity/failures';
 import { fleetOf } from '#core/model/capacity/fleet';
+import { roomAfter } from '#core/model/capacity/room-after';
 import type { SurviveResult } from '#core/model/results/results';
 import type { InputFile } from '#core/workspace/files';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { describedIn } from '../../generate/reshape/clusters';
-import { size } from '../../lazy-size/library';
 
 const drawn = fc.record({
   /** The machines of each zone. */
-  zones: fc.constantFrom([7, 2, 2], [6, 6, 6], [5, 6, 8], [10, 2, 3], [6, 5, 3, 2], [7, 8], [12]),
+  zones: fc.constantFrom([7, 2, 2], [6, 6, 6], [5, 6, 2], [10, 2, 3], [6, 5, 3, 2], [5, 6], [12]),
   racks: fc.constantFrom(0, 2, 3),
   replicas: fc.constantFrom(3, 5),
   storesEach: fc.constantFrom(1, 1, 1, 2),
@@ -105,8 +110,12 @@ function tallyOf({ outcome, verdict, levels, cuts }: SurviveResult) {
   return { outcome, verdict, cuts: sum(cuts.map(({ count }) => count)), ...Object.fromEntries(tallies) };
 }
 
+/** Tries no remedies, each of which would judge all losses again. */
 function sizeOf(files: InputFile[]) {
-  const answer = size(files);
+  const options = { language: 'en' } as const;
+  const opened = openWithFlags(files, options);
+  assert.ok(opened.ok);
+  const answer = sizeAnswer(opened.result, options);
   assert.ok(answer.ok);
   const { outcome, needs, curve } = answer.result;
   return {
@@ -159,7 +168,19 @@ describe('bounding the losses of unequal disks', () => {
       step: 217,
       level: 'zone',
     };
-    assert.deepEqual(tallyOf(survivalOf(filesOf(tight))), tallyOf(survivalOf(filesOf(tight, true))));
+    const model = survivalModels(describedIn(filesOf(tight))).main;
+    const hosts = model.levels.find(({ level }) => level === 'host')?.domains ?? [];
+    const pairs = [/h2-[45]$/, /h2-[01]$/].map((names) => hosts.filter(({ path }) => names.test(path)));
+    const rooms = pairs
+      .map((pair) => nodesLost(model, pair).lost)
+      .map((lost) => [roomAfter(model, lost, 'tikv')?.state, checkersLackRoom(model.described, lost)]);
+    // The load and the formulas see no difference between the two pairs.
+    assert.deepEqual(rooms, [
+      ['short', true],
+      ['short', false],
+    ]);
+    assert.equal(haveOneState(model, pairs, false), true);
+    assert.equal(haveOneState(model, pairs, true), false);
   });
 
   it('blames no repair in a large zone for the small zones that were full before', () => {
@@ -191,7 +212,7 @@ describe('bounding the losses of unequal disks', () => {
         fc.property(drawn, (one) => assert.deepEqual(answerOf(filesOf(one)), answerOf(filesOf(one, true)))),
         // In the example, a zone with two of the eleven stores has a third of the data, so it is about 64 % full.
         {
-          ...runs(10, 2),
+          ...costlyRuns(10, 2),
           endOnFailure: true,
           examples: [
             [

@@ -16,7 +16,7 @@ describe('where PD’s repair fills a disk, size orders nodes that end it', () =
     JSON.parse(line),
   );
   const rows = {
-    c006: 'a policy shares its stores with other data',
+    c006: 'a policy shares its stores with other data @all',
     c159: 'racks and disks are unequal',
     c228: 'racks decide which zone takes the extra copy',
   };

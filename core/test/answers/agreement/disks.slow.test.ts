@@ -6,7 +6,7 @@ import { type Outcome, simulate, why } from '#core/index';
 import { storeDisks } from '#core/model/disks/account/store-disks';
 import { dataAmount } from '#core/model/sizing/data-unit';
 import type { InputFile } from '#core/workspace/files';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
 import { describedIn } from '../../generate/reshape/clusters';
 import { size } from '../../lazy-size/library';
@@ -135,7 +135,7 @@ describe('the account of a disk', () => {
           }
         }),
         {
-          ...runs(30, 2),
+          ...costlyRuns(30, 2),
           examples: [
             [
               {
@@ -246,16 +246,16 @@ describe('the account of a disk', () => {
     assert.deepEqual(remedies.find(({ kind }) => kind === 'nodes')?.changes, [{ key: 'tikv', value: count }]);
   });
 
-  for (const [share, says] of [
-    [95, /TiKV refuses writes/],
-    [85, /PD places no replicas/],
+  for (const [share, code] of [
+    [95, 'disk-full'],
+    [85, 'low-space'],
     [60, undefined],
   ] as const)
-    it(`says ${says?.source ?? 'nothing'} of ${share} % on disks of unknown size`, () => {
+    it(`reports ${code ?? 'nothing'} for ${share} % on disks of unknown size`, () => {
       const files = filesOf(1, `observed: { storeUsed: ${share} % }`);
-      const { sentence } = resultOf(why(files)).verdict;
-      if (says) assert.match(sentence, says);
-      else assert.doesNotMatch(sentence, /storeUsed/);
-      assert.equal(resultOf(size(files)).outcome.status === 'failed', says !== undefined);
+      const { verdict, overall } = resultOf(why(files));
+      assert.equal(overall?.obstacles.find(({ sentence }) => sentence.includes('storeUsed'))?.code, code);
+      assert.equal(verdict.sentence.includes('storeUsed'), code !== undefined);
+      assert.equal(resultOf(size(files)).outcome.status === 'failed', code !== undefined);
     });
 });

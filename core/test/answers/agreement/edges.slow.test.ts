@@ -27,16 +27,16 @@ function repairOf(cluster: Partial<Drawn>): string {
 }
 
 describe('the repair while the last store is Offline', () => {
-  const rows: readonly [string, Partial<Drawn>, string][] = [
-    ['it can leave', { zones: [2, 2, 2], isolation: true }, 'heals'],
+  const rows: readonly [string, Partial<Drawn>, expected: string, tag?: ' @all'][] = [
+    ['it can leave', { zones: [2, 2, 2], isolation: true }, 'heals', ' @all'],
     ['it can leave, and takes the last spare place', { zones: [2, 2] }, 'blocked'],
     [
       'isolation keeps it, so PD never gets to the Down peer',
       { zones: [2, 1, 1], isolation: true },
       'blocked',
     ],
-    ['isolation keeps it, and there is no spare', { zones: [1, 2, 1], isolation: true }, 'blocked'],
-    ['isolation keeps it, and it fails', { zones: [2, 2, 1], isolation: true, at: 4 }, 'blocked'],
+    ['isolation keeps it, and there is no spare', { zones: [1, 2, 1], isolation: true }, 'blocked', ' @all'],
+    ['isolation keeps it, and it fails', { zones: [2, 2, 1], isolation: true, at: 4 }, 'blocked', ' @all'],
     [
       'a policy keeps it, and another of its rules loses a replica',
       { zones: [3, 2], policy: 'primary' },
@@ -54,10 +54,16 @@ describe('the repair while the last store is Offline', () => {
       },
       'heals',
     ],
-    ['a policy keeps it, and its neighbour fails', { zones: [3, 2], policy: 'primary', at: 3 }, 'blocked'],
+    [
+      'a policy keeps it, and its neighbour fails',
+      { zones: [3, 2], policy: 'primary', at: 3 },
+      'blocked',
+      ' @all',
+    ],
   ];
-  for (const [name, cluster, expected] of rows)
-    it(`${name}: ${expected}`, () => assert.equal(repairOf({ setup: 'leaving', ...cluster }), expected));
+  for (const [name, cluster, expected, tag = ''] of rows)
+    it(`${name}: ${expected}${tag}`, () =>
+      assert.equal(repairOf({ setup: 'leaving', ...cluster }), expected));
 });
 
 describe('the repair of a large machine in z3, where a policy fills a machine like it in z1', () => {
@@ -71,12 +77,12 @@ describe('the repair of a large machine in z3, where a policy fills a machine li
     hasNoReserve: true,
   };
   const rows = [
-    [200, 'heals'],
+    [200, 'heals', ' @all'],
     // A full disk first forces two copies onto one machine. PD then balances the repaired Regions, and parts them.
-    [428, 'heals'],
+    [428, 'heals', ''],
   ] as const;
-  for (const [usedGb, expected] of rows)
-    it(`${usedGb} GB on each store: ${expected}`, () =>
+  for (const [usedGb, expected, tag] of rows)
+    it(`${usedGb} GB on each store: ${expected}${tag}`, () =>
       assert.equal(repairOf({ ...cluster, usedGb }), expected));
 });
 

@@ -3,10 +3,12 @@ import fc from 'fast-check';
 import { sum } from '#core/base/collections/sum';
 import { simulate, survive } from '#core/index';
 import { failureWords } from '#core/simulator';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
 import { assertLaws, shareOf } from './examples';
-import { filesOf, realistic } from './realistic';
+import { filesOf, realistic, usual } from './realistic';
+
+const roomy = { ...usual, fill: 0.3 };
 
 describe('example Regions of drawn failures', () => {
   it('agree with survive, start where the rules allow, and change no other figure', () => {
@@ -47,7 +49,7 @@ describe('example Regions of drawn failures', () => {
         );
       }
     });
-    fc.assert(property, runs(30, 2));
+    fc.assert(property, { ...costlyRuns(30, 2), examples: [[roomy, 'crash', 600_000]] });
   });
 
   it('keep their laws with saved state, rules and every kind of failure', () => {
@@ -57,7 +59,7 @@ describe('example Regions of drawn failures', () => {
       assert.ok(told.ok);
       assertLaws(told.result);
     });
-    fc.assert(property, runs(30, 2));
+    fc.assert(property, { ...costlyRuns(30, 2), examples: [[{ ...roomy, placement: 'leader' }, 'power']] });
   });
 
   it('keep their laws in drawn scenarios', () => {
@@ -86,6 +88,18 @@ describe('example Regions of drawn failures', () => {
       assert.ok(told.ok, told.ok ? '' : told.problem);
       assertLaws(told.result);
     });
-    fc.assert(property, runs(40, 5));
+    // Two zones lose a host each, and the first host returns.
+    fc.assert(property, {
+      ...costlyRuns(40, 2),
+      examples: [
+        [
+          [
+            { afterSeconds: 1, host: 'z1h1', how: 'crash' },
+            { afterSeconds: 60, host: 'z2h1', how: 'power' },
+            { afterSeconds: 60, host: 'z1h1', how: 'crash' },
+          ],
+        ],
+      ],
+    });
   });
 });

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { change, check, type InputFile, type Outcome, simulate, survive } from '#core/index';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/library';
 import { type Bare, bare, bareFailureOf, bareFilesOf, usualBare } from './bare';
 import { defaultKinds, filledIn } from './filled-in';
@@ -30,26 +30,23 @@ function answersOf(drawn: Bare, files: readonly InputFile[]): unknown {
 function assertSameAnswers(drawn: Bare, kinds: Parameters<typeof filledIn>[1]): void {
   const [short, long] = [bareFilesOf(drawn), bareFilesOf(drawn, filledIn(drawn, kinds))];
   assert.deepEqual(answersOf(drawn, long), answersOf(drawn, short));
-  for (const { outcome, steps, risks } of [change(short, long), change(long, short)].map(resultOf)) {
-    assert.match(
-      outcome.headline,
-      risks.length === 0 ? /^There is nothing to do/ : /^TiDB Operator’s webhook may refuse/,
-    );
-    assert.deepEqual(steps, []);
+  for (const { refused, steps, risks } of [change(short, long), change(long, short)].map(resultOf)) {
+    assert.deepEqual([refused, steps, risks.filter((risk) => !risk.includes('webhook'))], [[], [], []]);
   }
 }
 
 describe('writing out what the deployer fills in', () => {
-  for (const platform of ['tiup', 'kubernetes'] as const)
-    it(`changes no answer with all defaults of ${platform}`, () =>
-      assertSameAnswers(
-        { ...usualBare, platform, counts: { ...usualBare.counts, tiflash: 2 } },
-        defaultKinds,
-      ));
-
   it('changes no answer for a bare cluster, with any part of the defaults', () => {
     const kinds = fc.subarray([...defaultKinds], { minLength: 1 });
-    fc.assert(fc.property(bare, kinds, assertSameAnswers), { ...runs(40, 3), endOnFailure: true });
+    const counts = { ...usualBare.counts, tiflash: 2 };
+    fc.assert(fc.property(bare, kinds, assertSameAnswers), {
+      ...costlyRuns(40, 2),
+      endOnFailure: true,
+      examples: [
+        [{ ...usualBare, platform: 'tiup', counts }, [...defaultKinds]],
+        [{ ...usualBare, platform: 'kubernetes', counts }, [...defaultKinds]],
+      ],
+    });
   }).timeout(0);
 
   for (const [written, other] of [

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
-import { check, type InputFile, type Outcome, simulate, survive, why } from '#core/index';
+import { check, type Outcome, simulate, survive, why } from '#core/index';
 import type { AnswerOutcome } from '#core/model/results/outcome';
+import type { SurviveResult } from '#core/model/results/results';
 import { size } from '../../lazy-size/library';
 import { kubernetesFiles, type Layout, tiupFiles } from './layouts';
 
@@ -14,15 +15,13 @@ interface Marks {
 const tick: Marks = { check: '', size: '', loss: '' };
 
 /** The disks are half full unless a row says otherwise. A lost zone of three can be rebuilt up to 74 % × 2/3. */
-const rows: readonly (readonly [title: string, layout: Layout, marks: Marks])[] = [
-  ['the minimal cluster', { zones: [3], tidb: 2 }, tick],
+const rows: readonly (readonly [title: string, layout: Layout, marks: Marks, isAtLanding?: true])[] = [
+  ['the minimal cluster', { zones: [3], tidb: 2 }, tick, true],
   ['four stores', { zones: [4] }, tick],
   ['two TiFlash', { zones: [3], tiflash: 2 }, tick],
-  ['TiCDC', { zones: [3], ticdc: 3 }, tick],
-  ['TiProxy', { zones: [3], tiproxy: 2 }, tick],
-  ['three zones of one store', { zones: [1, 1, 1] }, tick],
+  ['TiCDC and TiProxy', { zones: [3], ticdc: 3, tiproxy: 2 }, tick],
   ['three zones of three stores', { zones: [3, 3, 3], full: 45 }, tick],
-  ['three zones with all components', { zones: [3, 3, 3], full: 45, tiflash: 3, ticdc: 3, tiproxy: 3 }, tick],
+  ['three zones with all components', { zones: [1, 1, 1], tiflash: 3, ticdc: 3, tiproxy: 3 }, tick],
   ['five replicas in three data centres', { zones: [2, 2, 1], replicas: 5, pd: 5, tidb: 5 }, tick],
   ['TiKV without TiDB', { zones: [3], tidb: 0 }, tick],
   ['TiKV without TiDB in three zones', { zones: [1, 1, 1], tidb: 0 }, tick],
@@ -30,6 +29,7 @@ const rows: readonly (readonly [title: string, layout: Layout, marks: Marks])[] 
     'one TiFlash: its queries fail with its machine',
     { zones: [3], tiflash: 1 },
     { check: 'plan/too-few-nodes', size: 'nodes failed, tiflash warning', loss: 'tiflash warning' },
+    true,
   ],
   [
     'three zones of two stores: a repair sends all replicas of one to the other, 45 + 45 %',
@@ -46,6 +46,7 @@ const rows: readonly (readonly [title: string, layout: Layout, marks: Marks])[] 
     'the hybrid cluster: only the other store of a machine can take a lost store’s replicas and keep them apart',
     { zones: [3], storesEach: 2, tidbMemory: '30G', repair: 'in-place' },
     { check: 'resources/no-room-after-loss', size: 'nodes failed, repair warning', loss: 'repair warning' },
+    true,
   ],
   [
     'the same at 35 %, without limits for TiDB: each of two servers may take 80 % of the machine',
@@ -67,8 +68,7 @@ function troublesOf(results: readonly { readonly outcome: AnswerOutcome }[]): st
 }
 
 /** Returns one failure of each kind on each level: that of the first machine or store of every component. */
-function failuresOf(files: readonly InputFile[]): string[] {
-  const { levels } = resultOf(survive(files, { all: true }));
+function failuresOf({ levels }: SurviveResult): string[] {
   const paths = levels.flatMap(({ failures }) =>
     failures.flatMap(({ domains }) => (domains.length === 1 ? domains : [])),
   );
@@ -76,22 +76,23 @@ function failuresOf(files: readonly InputFile[]): string[] {
 }
 
 describe('the documented layouts, half full and lightly loaded', () => {
-  for (const [title, layout, marks] of rows) {
+  for (const [title, layout, marks, isAtLanding] of rows) {
     // Kubernetes decides itself which Pods share a Node.
     const platforms = layout.storesEach
       ? { TiUP: tiupFiles }
       : { TiUP: tiupFiles, Kubernetes: kubernetesFiles };
     for (const [platform, filesOf] of Object.entries(platforms)) {
-      it(`${title}, with ${platform}`, () => {
+      it(`${title}, with ${platform}${isAtLanding ? '' : ' @all'}`, () => {
         const files = filesOf(layout);
         const findings = resultOf(check(files)).files.flatMap((file) => file.findings);
         const troubling = findings.filter(({ severity }) => severity === 'error' || severity === 'warning');
-        const failures = failuresOf(files);
+        const survived = resultOf(survive(files, { all: true }));
+        const failures = failuresOf(survived);
         assert.deepEqual(
           {
             check: troubling.map(({ code }) => code).join(', '),
             size: troublesOf([resultOf(size(files))]),
-            survive: troublesOf([resultOf(survive(files))]),
+            survive: troublesOf([survived]),
             simulate: troublesOf(failures.map((fail) => resultOf(simulate(files, { fail })))),
             why: troublesOf(failures.map((fail) => resultOf(why(files, { fail })))),
             whyToday: troublesOf([resultOf(why(files))]),

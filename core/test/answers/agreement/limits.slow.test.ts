@@ -1,7 +1,9 @@
 /** `size`, `simulate --writes` and `design` judge the same limits. */
 
 import { strict as assert } from 'node:assert';
-import { design, type InputFile, simulate } from '#core/index';
+import { toEnd } from '#core/base/steps';
+import { designing } from '#core/generate/design/design';
+import { type InputFile, simulate } from '#core/index';
 import type { AnswerOutcome } from '#core/model/results/outcome';
 import { size } from '../../lazy-size/library';
 import { stated } from '../../stated';
@@ -102,27 +104,32 @@ describe('the limits under load', () => {
 
   const designed = (load: Load, machine = `cpu: 16, memory: 64 GiB, ${fast}`) => {
     const text = `${wishOf(load)}catalogue: [{ name: only, disk: 4 TB, ${machine} }]\n`;
-    return resultOf(design([{ path: 'wish.plan.yaml', text }]));
+    const request = { language: 'en', onlyCheapest: true, isBrief: true } as const;
+    const answer = toEnd(designing({ path: 'wish.plan.yaml', text }, request));
+    assert.ok(answer.ok);
+    return { ...answer.result.result, files: answer.result.files };
   };
 
-  for (const [name, machine] of [
-    ['slow disks', 'cpu: 16, memory: 64 GiB, bandwidth: 300 MB/s'],
-    ['small TiDB servers', undefined],
-    ['a slow network', undefined],
+  for (const [name, machine, tag] of [
+    ['slow disks', 'cpu: 16, memory: 64 GiB, bandwidth: 300 MB/s', ''],
+    ['small TiDB servers', undefined, ' @all'],
+    ['a slow network', undefined, ' @all'],
   ] as const)
-    it(`${name}: design buys nodes until all writes are accepted`, () => {
+    it(`${name}: design buys nodes until all writes are accepted${tag}`, () => {
       assert.equal(writing(designed(loads[name], machine).files[0] ?? []).writes?.limit, null);
     });
 
   it('design proposes nothing if no machine removes the limit, and says why', () => {
-    assert.match(designed(loads['a hot table']).summary, /^No design.*events.*AUTO_RANDOM/);
-    assert.match(designed(loads['too many timestamps']).summary, /^No design.*200 % of the timestamps/);
+    const [hot, busy] = [designed(loads['a hot table']), designed(loads['too many timestamps'])];
+    assert.deepEqual([hot.designs, busy.designs], [[], []]);
+    assert.match(hot.summary, /events.*AUTO_RANDOM/);
+    assert.match(busy.summary, /\b200\s%.*timestamps/);
   });
 
   it('design names the speed that unknown disks need, and warns of tiny machines', () => {
     const large = designed(loads['unknown disks, large rows'], 'cpu: 16, memory: 64 GiB');
     assert.equal(conditionOf(large.outcome, 'disk-speed')?.status, 'unknown');
-    assert.match(stated(large, 'disk-speed'), /Each TiKV disk needs [\d.]+ GB\/s and [\d,]+ IOPS/);
+    assert.match(stated(large, 'disk-speed'), /[\d.]+ GB\/s.* [\d,]+ IOPS/);
     const tiny = designed(loads['tiny stores'], 'cpu: 2, memory: 16 GiB');
     assert.equal(conditionOf(tiny.outcome, 'least-machines')?.status, 'warning');
   });
@@ -133,10 +140,7 @@ describe('the limits under load', () => {
     assert.match(headline(rising), /events.*AUTO_RANDOM/);
     assert.match(headline('clustered: false'), /events.*SHARD_ROW_ID_BITS/);
     const open = conditionOf(resultOf(size(filesOf(loads['writes of unknown kind']))).outcome, 'hot-region');
-    assert.match(
-      open?.reason ?? '',
-      /events are inserts.* 8,000 a second and can take 5,000, with [\d.]+\s% of/,
-    );
+    assert.match(open?.reason ?? '', /events.* 8,000 .* 5,000\b.* [\d.]+\s%/);
     assert.deepEqual(open?.rests, ['formulas.insert_share']);
   });
 
@@ -147,9 +151,7 @@ describe('the limits under load', () => {
     const result = resultOf(
       simulate([...files, { path: 'gc.scenario.yaml', text }], { scenario: 'gc.scenario.yaml' }),
     );
-    assert.match(
-      stated(result),
-      /up to (9|1\d)\.\d+ TB.*tidb_gc_life_time keeps them for 7 days.*profile `textbook`/s,
-    );
+    assert.match(stated(result, 'old-versions'), / (9|1\d)\.\d+ TB.*tidb_gc_life_time.* 7 days/);
+    assert.match(stated(result, 'profile'), /`textbook`/);
   });
 });

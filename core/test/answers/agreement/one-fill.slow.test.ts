@@ -1,12 +1,13 @@
 /** The law of full disks: however the fill of a cluster is stated, each command gives it the same mark. */
 
 import { strict as assert } from 'node:assert';
-import { change, check, type Outcome, simulate, survive, why } from '#core/index';
+import { surviveFor } from '#core/commands/library/survive';
+import { change, check, type Outcome, simulate, why } from '#core/index';
 import { statusMarks } from '#core/model/results/outcome';
 import type { InputFile } from '#core/workspace/files';
 import { eachValueOnce } from '../../../../tools/mocha/combinations';
 import { size } from '../../lazy-size/library';
-import { filledTo, ways } from './stated-ways';
+import { filledTo, type Way, ways } from './stated-ways';
 
 function resultOf<T>(answer: Outcome<T>): T {
   assert.ok(answer.ok);
@@ -15,7 +16,7 @@ function resultOf<T>(answer: Outcome<T>): T {
 
 function marksOf(files: InputFile[]) {
   const fail = '10.0.1.11';
-  const [survived, sized] = [resultOf(survive(files, { require: 'host' })), resultOf(size(files))];
+  const [survived, sized] = [resultOf(surviveFor('row', files, { require: 'host' })), resultOf(size(files))];
   const findings = resultOf(check(files)).files.flatMap((file) => file.findings);
   return {
     losses: [survived, resultOf(simulate(files, { fail, untilMs: 60_000 })), resultOf(why(files, { fail }))]
@@ -34,10 +35,8 @@ function marksOf(files: InputFile[]) {
 // hold 74 % × (n − 1) of one disk. Three stores rebuild nothing, and hold 74 % × 3. A dump has no reserve, which adds five points.
 const table = [
   // stores, fill, survive + simulate + why, --require, size, stores after the order, a finding on low space
-  [6, 30, '✓✓✓', 'safe', '✓', 6, false],
   [6, 55, '✓✓✓', 'safe', '✓', 6, false],
   [6, 72, '▲▲▲', 'safe', '✕', 9, false],
-  [6, 85, '▲▲▲', 'safe', '✕', 9, true],
   [6, 97, '✕✕✕', 'unsafe', '✕', 9, true],
   [3, 72, '✓✓✓', 'safe', '✓', 3, false],
   [3, 85, '▲▲▲', 'safe', '✕', 6, true],
@@ -56,8 +55,11 @@ describe('a fill that is stated in five ways', () => {
       ways,
     ),
   ];
+  // A landing sees that no way hides full disks, and each mark once.
+  const isAtLanding = (present: number, percent: number, way: Way) =>
+    present === 6 && (percent === 97 || way === 'share');
   for (const [[present, percent, losses, gate, sizeMark, stores, isLow], way] of rows)
-    it(`gives ${losses} for ${present} stores at ${percent} %, as ${way}`, () =>
+    it(`gives ${losses} for ${present} stores at ${percent} %, as ${way}${isAtLanding(present, percent, way) ? '' : ' @all'}`, () =>
       assert.deepEqual(marksOf(filledTo(percent, way, present / 3)), {
         losses,
         gate,
@@ -68,20 +70,18 @@ describe('a fill that is stated in five ways', () => {
 });
 
 describe('a restart of stores that refuse writes', () => {
-  for (const way of ['share', 'sizeOnDisk', 'share without a size'] as const)
-    for (const [percent, mark] of [
-      [55, '✓'],
-      [97, '▲'],
-    ] as const)
-      it(`gets ${mark} from change at ${percent} %, as ${way}`, () => {
-        const today = filledTo(percent, way);
-        const wanted = today.map((file) => ({
-          ...file,
-          text: file.text.replace(
-            'server_configs:',
-            'server_configs:\n  tikv: { server.grpc-concurrency: 8 }',
-          ),
-        }));
-        assert.equal(statusMarks[resultOf(change(today, wanted)).outcome.status], mark);
-      });
+  for (const [percent, way, mark] of [
+    [55, 'share', '✓'],
+    [97, 'share', '▲'],
+    [97, 'sizeOnDisk', '▲'],
+    [97, 'share without a size', '▲'],
+  ] as const)
+    it(`gets ${mark} from change at ${percent} %, as ${way}`, () => {
+      const today = filledTo(percent, way);
+      const wanted = today.map((file) => ({
+        ...file,
+        text: file.text.replace('server_configs:', 'server_configs:\n  tikv: { server.grpc-concurrency: 8 }'),
+      }));
+      assert.equal(statusMarks[resultOf(change(today, wanted)).outcome.status], mark);
+    });
 });

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { runs } from '../../../../tools/mocha/runs';
-import { bare, bareFilesOf } from './bare';
+import { costlyRuns } from '../../../../tools/mocha/runs';
+import { bare, bareFilesOf, usualBare } from './bare';
 import { contradictions } from './one-judge';
 import { filesOf, nearLimit, type Realistic, realistic, usual } from './realistic';
 
@@ -113,6 +113,10 @@ const rare: Readonly<Record<string, Partial<Realistic>>> = {
     objective: 'zone',
     pick: 564376733,
   },
+};
+
+/** These are also played with an event that changes nothing. */
+const rareInScenarios: typeof rare = {
   'an Offline store takes the free space before the repair starts': {
     zones: [4, 4, 4],
     objective: 'host',
@@ -161,7 +165,7 @@ const rare: Readonly<Record<string, Partial<Realistic>>> = {
     pick: 2147483625,
     placement: 'learner',
   },
-  'balancing relieves a disk that the repair has filled': {
+  'balancing relieves a disk that the repair has filled @all': {
     isolation: true,
     fill: 0.505,
     tiflash: [0, 1, 2],
@@ -185,24 +189,24 @@ const rare: Readonly<Record<string, Partial<Realistic>>> = {
 };
 
 describe('one judge', () => {
-  for (const [name, parts] of Object.entries(rare))
+  for (const [name, parts] of Object.entries({ ...rare, ...rareInScenarios }))
     it(`gives the same marks and figures where ${name}`, () => {
       const drawn = { ...usual, ...parts };
-      assert.deepEqual(contradictions(filesOf(drawn), drawn), []);
+      assert.deepEqual(contradictions(filesOf(drawn), drawn, { withIdleEvent: name in rareInScenarios }), []);
     });
 
   it('check, size, survive, simulate and why give the same marks and figures', () => {
     // Shrinking a cluster takes minutes, and the drawn values say enough.
     fc.assert(
       fc.property(realistic, (drawn) => assert.deepEqual(contradictions(filesOf(drawn), drawn), [])),
-      { ...runs(20, 2), endOnFailure: true, examples: [[nearLimit]] },
+      { ...costlyRuns(20, 2), endOnFailure: true, examples: [[nearLimit]] },
     );
   }).timeout(0);
 
   it('gives the same marks and figures for a topology or a manifest alone', () => {
     fc.assert(
       fc.property(bare, (drawn) => assert.deepEqual(contradictions(bareFilesOf(drawn), drawn), [])),
-      { ...runs(20, 2), endOnFailure: true },
+      { ...costlyRuns(20, 2), endOnFailure: true, examples: [[usualBare]] },
     );
   }).timeout(0);
 });

@@ -4,7 +4,8 @@ import { strict as assert } from 'node:assert';
 import { levelOfPath } from '#core/answers/conditions/placement';
 import { render } from '#core/base/messages/message';
 import type { Result } from '#core/base/result';
-import { check } from '#core/check/check';
+import { analyse } from '#core/check/analyse';
+import { checkedFilesOf } from '#core/check/check';
 import { simulate, simulateScenario } from '#core/commands/simulate';
 import { survive } from '#core/commands/survive';
 import { why } from '#core/commands/why';
@@ -49,10 +50,11 @@ export function contradictions(
   files: readonly InputFile[],
   drawn: Pick<Realistic, 'pick'> &
     Partial<Pick<Realistic, 'objective' | 'placement'> & Pick<Bare, 'platform' | 'volume'>>,
+  { withIdleEvent = true } = {},
 ): string[] {
   const survived = resultOf(survive(files, { ...options, all: true }));
   const sized = resultOf(size(files, { ...options, horizon: 0 }));
-  const findings = check(files, options).files.flatMap((file) => file.findings);
+  const findings = checkedFilesOf(analyse(files, options), new Map()).flatMap((file) => file.findings);
   const codes = findings.flatMap(({ severity, code }) =>
     severity === 'error' || severity === 'warning' ? code : [],
   );
@@ -88,7 +90,7 @@ export function contradictions(
     // `--fail` asks for the room to repair a zone. Without an objective, the table only shows that it is lacking.
     const isUnasked = what === 'repair' && !judged.includes(failure) && ofTable === 'ok';
     if (isUnasked && ofSimulate === 'warning') {
-      const required = resultOf(survive(files, { ...options, require: levelOfPath(fail) }));
+      const required = resultOf(survive(files, { ...options, require: levelOfPath(fail), shown: 'row' }));
       return ofWhy === ofSimulate && statusOf(required.outcome, what) === ofSimulate ? [] : [said];
     }
     if (ofTable !== ofSimulate)
@@ -131,7 +133,7 @@ export function contradictions(
     ...found,
     ...marksAgainstFigures(simulated, fail, drawn.placement === 'learner'),
     ...figures(failure, simulated, sized, rows.length === 1),
-    ...changedByIdleEvent(files, drawn.pick, fail, simulated),
+    ...(withIdleEvent ? changedByIdleEvent(files, drawn.pick, fail, simulated) : []),
   ];
 }
 

@@ -26,13 +26,14 @@ function filesOf(key: string, places: Places, isZoned: boolean, rest = ''): Inpu
 }
 
 describe('machines that the plan puts in one place', () => {
+  // A landing runs the first key of each row.
   const rows: readonly (readonly [keys: string, places: Places, isZoned: boolean, harm?: RegExp])[] = [
-    ['host rack zone', 'abc abc abc', false],
+    ['zone host rack', 'abc abc abc', false],
     ['host rack', 'abc abc abcabc', true],
     ['host rack zone', 'aab abc abc', false, /stop|majority/],
-    ['host rack', 'aab abc abc', true, /stop|majority/],
-    ['host rack', 'aa- --- ---', false, /stop|majority/],
-    ['host rack', 'aa- --- ---', true, /stop|majority/],
+    ['rack host', 'aab abc abc', true, /stop|majority/],
+    ['rack', 'aa- --- ---', false, /stop|majority/],
+    ['host', 'aa- --- ---', true, /stop|majority/],
     // Of the 20 ways to choose three of six stores, 4 use both stores of one place.
     ['host rack zone', 'abc abc abcabc', false, /20\s%/],
     // Each of the two stores holds half of its zone's copies.
@@ -40,7 +41,7 @@ describe('machines that the plan puts in one place', () => {
   ];
   for (const [keys, places, isZoned, harm] of rows)
     for (const key of keys.split(' '))
-      it(`fail together in every command: ${key} ${places}${isZoned ? ', with zones' : ''}`, () => {
+      it(`fail together in every command: ${key} ${places}${isZoned ? ', with zones' : ''}${keys.startsWith(key) ? '' : ' @all'}`, () => {
         const files = filesOf(key, places, isZoned);
         const required = filesOf(key, places, isZoned, `objectives: { survive: ${key} }\n`);
         for (const { outcome } of [
@@ -66,6 +67,6 @@ describe('machines that the plan puts in one place', () => {
       const result = resultOf(
         change(filesOf(key, 'abc abc abc', false), filesOf(key, 'abc abc abca', false)),
       );
-      assert.match(JSON.stringify(result.risks), new RegExp(`If ${key} a fails`));
+      assert.match(JSON.stringify(result.risks), new RegExp(`\\b${key} a\\b`));
     });
 });

@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
-import { simulate, survive, why } from '#core/index';
+import { surviveFor } from '#core/commands/library/survive';
+import { simulate, why } from '#core/index';
 
 /** 50 hosts in each of the zones a, b and c: two of different zones share 1 ÷ 50² of the Regions. */
 function clusterOf(diskTb: (host: number) => number) {
@@ -49,15 +50,17 @@ describe('an outage that is too rare for the sample', () => {
     lost: number,
     within?: number,
   ][] = [
-    ...[1, 2, 3, 4, 5].map((host): [string, string[], number, number] => [
-      `a1 and b${host} fail`,
+    ['a1 and b1 fail', fail('0 s', 'a1', 'b1'), pair, 0],
+    // The sample has a Region on only some of the pairs.
+    ...[2, 3, 4, 5].map((host): [string, string[], number, number] => [
+      `a1 and b${host} fail @all`,
       fail('0 s', 'a1', `b${host}`),
       pair,
       0,
     ]),
-    ['two hosts of one zone fail', fail('0 s', 'a1', 'a2'), 0, 0],
+    ['two hosts of one zone fail @all', fail('0 s', 'a1', 'a2'), 0, 0],
     ['a host of each zone fails', fail('0 s', 'a1', 'b1', 'c1'), 3 * pair - 2 * triple, triple],
-    ['the second fails before the repair', [...fail('0 s', 'a1'), ...fail('10 min', 'b1')], pair, 0],
+    ['the second fails before the repair @all', [...fail('0 s', 'a1'), ...fail('10 min', 'b1')], pair, 0],
     [
       'the second fails halfway through it',
       [...fail('0 s', 'a1'), ...fail('160 min', 'b1')],
@@ -65,10 +68,15 @@ describe('an outage that is too rare for the sample', () => {
       0,
       0.3,
     ],
-    ['the second fails after it', [...fail('0 s', 'a1'), ...fail('2 d', 'b1')], 0, 0],
-    ['two fail after the repair of another', [...fail('0 s', 'a1'), ...fail('2 d', 'b1', 'c1')], pair, 0],
+    ['the second fails after it @all', [...fail('0 s', 'a1'), ...fail('2 d', 'b1')], 0, 0],
+    [
+      'two fail after the repair of another @all',
+      [...fail('0 s', 'a1'), ...fail('2 d', 'b1', 'c1')],
+      pair,
+      0,
+    ],
     ['one of three returns', [...fail('0 s', 'a1', 'b1', 'c1'), 'at: 5 min, heal: host=c1'], pair, 0],
-    ['one of two returns', [...fail('0 s', 'a1', 'b1'), 'at: 5 min, heal: host=b1'], 0, 0],
+    ['one of two returns @all', [...fail('0 s', 'a1', 'b1'), 'at: 5 min, heal: host=b1'], 0, 0],
     ['a third fails after the repair', [...fail('0 s', 'a1', 'b1'), ...fail('2 d', 'a2')], pair, 0, 0.15],
   ];
   for (const [name, events, unavailable, lost, within = 0.01] of rows) {
@@ -100,11 +108,11 @@ describe('an outage that is too rare for the sample', () => {
 
   it('is seen by survive and simulate where unequal disks leave only a sample', () => {
     const files = clusterOf((host) => (host % 2 === 0 ? 4 : 6));
-    const safety = survive(files, { down: ['host=a1', 'host=b1', 'host=c1'] });
-    assert.match(
-      safety.ok ? (safety.result.safety?.sentence ?? '') : safety.problem,
-      /even if nothing else fails, .* have no replica left/,
-    );
+    const safety = surviveFor('row', files, { down: ['host=a1', 'host=b1', 'host=c1'] });
+    assert.ok(safety.ok);
+    assert.equal(safety.result.safety?.answer, 'unsafe');
+    // No field tells a loss that has happened already from that of a further host.
+    assert.match(safety.result.safety?.sentence ?? '', /nothing else.*no replica/);
     for (const host of [1, 2, 3]) assertNear(run(fail('0 s', 'a1', `b${host}`), files).end, pair, 0.5);
     assert.ok(run(fail('0 s', 'a1', 'b1', 'c1'), files).lost > 0);
   });

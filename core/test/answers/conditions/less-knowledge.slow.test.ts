@@ -1,10 +1,11 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { simulate, survive } from '#core/index';
+import { surviveFor } from '#core/commands/library/survive';
+import { simulate } from '#core/index';
 import type { AnswerOutcome } from '#core/model/results/outcome';
 import { isWorse } from '#core/model/results/verdict';
 import type { InputFile } from '#core/workspace/files';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { filesOf, type Hidden, hidable, type Shape } from './clusters';
 
 const zones = (least: number, most: number) =>
@@ -25,11 +26,18 @@ const shapes: fc.Arbitrary<Shape> = fc.record({
   tidbCpu: mostly(20, fc.integer({ min: 50, max: 95 })),
 });
 
+const small: Shape = { tikv: [1, 2, 3], pd: [1, 2, 3], tidb: [1, 2, 3] };
+const examples: [Shape][] = [
+  [{ ...small, downStore: 0 }],
+  [{ ...small, downMember: 0 }],
+  [{ ...small, tidbCpu: 95 }],
+];
+
 const facts = Object.keys(hidable) as Hidden[];
 
 const commands = {
-  survive: (files: readonly InputFile[]) => survive(files),
-  'survive --require host': (files: readonly InputFile[]) => survive(files, { require: 'host' }),
+  survive: (files: readonly InputFile[]) => surviveFor('row', files, {}),
+  'survive --require host': (files: readonly InputFile[]) => surviveFor('row', files, { require: 'host' }),
   simulate: (files: readonly InputFile[]) => simulate(files, { fail: 'zone=z3', untilMs: 120_000 }),
 };
 
@@ -61,7 +69,7 @@ describe('a verdict with a hidden fact', () => {
             );
           }
         }),
-        runs(50, 20),
+        { ...costlyRuns(50, 2), examples },
       );
       assert.ok(turned > 0, 'no hidden fact decided a verdict');
     }).timeout(0);

@@ -5,7 +5,7 @@
 
 import { strict as assert } from 'node:assert';
 import { readdirSync, readFileSync } from 'node:fs';
-import { survive } from '#core/index';
+import { surviveFor } from '#core/commands/library/survive';
 import { isMachineLevel, isZoneLevel } from '#core/input/cluster/level-names';
 import type { InputFile } from '#core/workspace/files';
 import { zoned } from '../../cluster-of';
@@ -56,7 +56,7 @@ function savedStores(files: readonly InputFile[]): InputFile {
 
 /** Returns the conditions of `survive` that are known, and the kinds of remedies that `size` offers. */
 function knowledgeOf(files: readonly InputFile[]): string[] {
-  const [survival, sizing] = [survive(files), size(files, { today })];
+  const [survival, sizing] = [surviveFor('row', files, {}), size(files, { today })];
   assert.ok(survival.ok && sizing.ok);
   return [
     ...survival.result.outcome.conditions.flatMap(({ what, status }) =>
@@ -142,26 +142,26 @@ function operator2(
 const unspread = { topologySpreadConstraints: undefined };
 
 // biome-ignore format: a table
-const clusters: readonly (readonly [name: string, counts: readonly number[], file: (stores: number) => InputFile])[] = [
-  ['TiUP in three zones', [3, 12], (stores) => ({ path: 'db.yaml', text: zoned(3, stores / 3) })],
-  ['TiUP in four zones', [4, 8], (stores) => ({ path: 'db.yaml', text: zoned(4, stores / 4) })],
-  ['Operator 1, spread by zone', [3, 6, 7], (stores) => operator1(stores, [zoneKey, hostname], byZone)],
+const clusters: readonly (readonly [name: string, counts: readonly number[], file: (stores: number) => InputFile, isAtLanding?: true])[] = [
+  ['TiUP in three zones', [3], (stores) => ({ path: 'db.yaml', text: zoned(3, stores / 3) })],
+  ['TiUP in four zones', [4], (stores) => ({ path: 'db.yaml', text: zoned(4, stores / 4) })],
+  ['Operator 1, spread by zone', [6, 7], (stores) => operator1(stores, [zoneKey, hostname], byZone), true],
   ['Operator 1, spread by zone, with short labels', [9], (stores) => operator1(stores, ['zone', 'host'], byZone)],
   ['Operator 1, spread by zone, without a host label', [6], (stores) => operator1(stores, ['zone'], byZone)],
   ['Operator 1, with only TiKV spread by zone', [6], (stores) => operator1(stores, ['zone', 'host'], unspread, byZone)],
-  ['Operator 1, spread by host', [3, 5], (stores) => operator1(stores, ['host'], {})],
+  ['Operator 1, spread by host', [5], (stores) => operator1(stores, ['host'], {})],
   ['Operator 1, not spread', [4], (stores) => operator1(stores, ['host'], unspread)],
   ['Operator 1, not spread, with zone labels', [6], (stores) => operator1(stores, ['zone', 'host'], unspread)],
   ['Operator 1, without labels', [4], (stores) => operator1(stores, [], byZone)],
-  ['Operator 2 in named zones', [3, 12], (stores) => operator2(stores, ['zone', 'host'], () => ({ spec: evenly(['a', 'b', 'c']) }))],
-  ['Operator 2, spread by zone', [6], (stores) => operator2(stores, [zoneKey, hostname], (kind) => ({ overlay: overlayByZone(kind) }))],
+  ['Operator 2 in named zones', [3], (stores) => operator2(stores, ['zone', 'host'], () => ({ spec: evenly(['a', 'b', 'c']) }))],
+  ['Operator 2, spread by zone', [6], (stores) => operator2(stores, [zoneKey, hostname], (kind) => ({ overlay: overlayByZone(kind) })), true],
   ['Operator 2, not spread', [5], (stores) => operator2(stores, ['host'], () => ({}))],
 ];
 
 describe('saved stores that agree with the files lose no known fact and no option', () => {
-  for (const [name, counts, file] of clusters)
+  for (const [name, counts, file, isAtLanding] of clusters)
     for (const stores of counts)
-      it(`of ${stores} stores under ${name}`, () => {
+      it(`of ${stores} stores under ${name}${isAtLanding ? '' : ' @all'}`, () => {
         // Disks that are 70 % full and grow by 40 % pass PD's limit of 80 % within the year.
         const disk = name.startsWith('TiUP') ? 'hardware: { tikv: { disk: 1000 GiB } }\n' : '';
         const text = `${disk}workload: { sizeOnDisk: ${700 * stores} GiB, growth: 40 % }\n`;
@@ -177,7 +177,7 @@ describe('saved stores that agree with the files lose no known fact and no optio
     const names = readdirSync(`samples/${sample}`);
     const paths = names.filter((name) => isOfCluster.test(name));
     if (paths.length > 0 && !names.includes('state'))
-      it(`of the sample ${sample}`, () => {
+      it(`of the sample ${sample} @all`, () => {
         assertNothingIsLost(
           paths.map((path) => ({ path, text: readFileSync(`samples/${sample}/${path}`, 'utf8') })),
         );

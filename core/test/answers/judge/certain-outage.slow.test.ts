@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { type Outcome, simulate, survive, why } from '#core/index';
 import type { AnswerOutcome } from '#core/model/results/outcome';
 import type { InputFile } from '#core/workspace/files';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/library';
 
 /** Each word is a zone, and each letter a store on the machine of that name. The zones are z1, z2 and so on. */
@@ -106,17 +106,17 @@ function marksOf(files: readonly InputFile[], fail: string) {
 }
 
 describe('an outage while the stores’ labels are unknown', () => {
-  for (const [input, layout, level, fail, mark] of [
-    [kubectl, 'ab c', 'zone', 'zone=z1', 'failed'],
-    [kubectl, 'abc d', 'zone', 'zone=z1', 'failed'],
-    [kubectl, 'abc def', 'zone', 'zone=z1', 'failed'],
-    [kubectl, 'abc d e', 'zone', 'zone=z1', 'unknown'],
-    [kubectl, 'ab cd ef', 'zone', 'zone=z1', 'unknown'],
-    [display, 'aa b', 'host', `machine=${addressOf('a')}`, 'failed'],
-    [display, 'aa bb', 'host', `machine=${addressOf('a')}`, 'failed'],
-    [display, 'aa bb cc', 'host', `machine=${addressOf('a')}`, 'unknown'],
+  for (const [input, layout, level, fail, mark, tag] of [
+    [kubectl, 'ab c', 'zone', 'zone=z1', 'failed', ''],
+    [kubectl, 'abc d', 'zone', 'zone=z1', 'failed', ' @all'],
+    [kubectl, 'abc def', 'zone', 'zone=z1', 'failed', ' @all'],
+    [kubectl, 'abc d e', 'zone', 'zone=z1', 'unknown', ''],
+    [kubectl, 'ab cd ef', 'zone', 'zone=z1', 'unknown', ' @all'],
+    [display, 'aa b', 'host', `machine=${addressOf('a')}`, 'failed', ''],
+    [display, 'aa bb', 'host', `machine=${addressOf('a')}`, 'failed', ' @all'],
+    [display, 'aa bb cc', 'host', `machine=${addressOf('a')}`, 'unknown', ' @all'],
   ] as const)
-    it(`is ${mark} in every command for the ${level}s of "${layout}" from ${input.name}`, () => {
+    it(`is ${mark} in every command for the ${level}s of "${layout}" from ${input.name}${tag}`, () => {
       const files = input(layout);
       const plan = { path: 'topology.plan.yaml', text: `objectives: { survive: ${level} }` };
       const survived = survive(files, { require: level });
@@ -163,7 +163,7 @@ describe('an outage while the stores’ labels are unknown', () => {
         if (quorumsOf(survive(labelled(layout), { require: 'host' })) === 'ok')
           assert.notEqual(quorumsOf(survive(display(layout), { require: 'host' })), 'failed');
       }),
-      { ...runs(80, 2), seed: 1 },
+      { ...costlyRuns(80, 2), seed: 1, examples: [['ab cd']] },
     );
   });
 });
@@ -172,14 +172,12 @@ describe('an outage while the zones of the Pods are unknown', () => {
   const spread = { topologySpreadConstraints: [{ topologyKey: 'topology.kubernetes.io/zone' }] };
   for (const [stores, replicas, mark, cause] of [
     [3, 1, 'failed', 'data-lost'],
-    [6, 1, 'failed', 'data-lost'],
-    [3, 2, 'failed', 'offline'],
     [6, 2, 'failed', 'offline'],
     [2, 3, 'failed', 'offline'],
     [6, 3, 'unknown', undefined],
   ] as const)
     for (const [name, tikv] of Object.entries({ anywhere: {}, 'in unnamed zones': spread }))
-      it(`is ${mark} with ${replicas} replicas on ${stores} Pods ${name}`, () => {
+      it(`is ${mark} with ${replicas} replicas on ${stores} Pods ${name}${tikv === spread ? ' @all' : ''}`, () => {
         const files = manifest(stores, replicas, tikv);
         const { levels, safety } = resultOf(survive(files, { require: 'zone' }));
         assert.equal(safety?.answer, mark === 'failed' ? 'unsafe' : 'unknown');

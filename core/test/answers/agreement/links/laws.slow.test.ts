@@ -6,8 +6,8 @@ import { simulate } from '#core/commands/simulate';
 import { survive } from '#core/commands/survive';
 import type { SimulateResult } from '#core/model/results/results';
 import type { InputFile } from '#core/workspace/files';
-import { runs } from '../../../../../tools/mocha/runs';
-import { linked, linkedFiles, linkedFilesOf } from './linked';
+import { costlyRuns } from '../../../../../tools/mocha/runs';
+import { linked, linkedFiles, linkedFilesOf, threeSites } from './linked';
 
 const options = { language: 'en' } as const;
 const tolerance = 1e-6;
@@ -31,15 +31,22 @@ function serviceStatus({ outcome }: SimulateResult): string {
   return ranks.findLast((rank) => marks.some((mark) => mark === rank)) ?? 'ok';
 }
 
+const clusters = { drawn: linked, example: threeSites };
+const clusterFiles = { drawn: linkedFiles, example: linkedFilesOf(threeSites) };
+
 /** Checks a law on random values. Shrinking a cluster takes long, and the drawn values say enough. */
 function law<Drawn>(
   title: string,
   count: number,
-  drawn: fc.Arbitrary<Drawn>,
+  { drawn, example }: { readonly drawn: fc.Arbitrary<Drawn>; readonly example: Drawn },
   holds: (one: Drawn, pick: number) => void,
 ) {
   it(title, () => {
-    fc.assert(fc.property(drawn, fc.nat(), holds), { ...runs(count * 10, count), endOnFailure: true });
+    fc.assert(fc.property(drawn, fc.nat(), holds), {
+      ...costlyRuns(count * 10, count / 4),
+      endOnFailure: true,
+      examples: [[example, 0]],
+    });
   }).timeout(0);
 }
 
@@ -47,7 +54,7 @@ describe('the laws of a cut link', () => {
   law(
     'survive and the end of simulate agree on every link, and no cut loses data',
     18,
-    linkedFiles,
+    clusterFiles,
     (files) => {
       for (const { between, status, failing } of survived(files).links) {
         const run = simulated(files, `link=${between}`);
@@ -65,7 +72,7 @@ describe('the laws of a cut link', () => {
   law(
     'with a known leader of PD, the range of simulate lies within that of survive',
     10,
-    linked,
+    clusters,
     (drawn, pick) => {
       const files = linkedFilesOf(drawn);
       const { links } = survived(files);
@@ -82,7 +89,7 @@ describe('the laws of a cut link', () => {
     },
   );
 
-  law('nodes that are down count alike in survive and simulate', 10, linked, (drawn, pick) => {
+  law('nodes that are down count alike in survive and simulate', 10, clusters, (drawn, pick) => {
     const files = linkedFilesOf(drawn);
     const down = pick % 2 === 0 ? 'store=10.0.1.30:20160' : `zone=z${drawn.sites}`;
     const { links } = survived(files, { down: [down] });
@@ -95,14 +102,14 @@ describe('the laws of a cut link', () => {
     );
   });
 
-  law('link=A:B equals link=B:A', 6, linkedFiles, (files, pick) => {
+  law('link=A:B equals link=B:A', 6, clusterFiles, (files, pick) => {
     const { links } = survived(files);
     const [one, other] = links[pick % links.length]?.between.split(':') ?? [];
     if (one !== undefined)
       assert.deepEqual(simulated(files, `link=${other}:${one}`), simulated(files, `link=${one}:${other}`));
   });
 
-  law('cutting all links of a site equals its partition', 10, linked, (drawn, pick) => {
+  law('cutting all links of a site equals its partition', 10, clusters, (drawn, pick) => {
     const files = linkedFilesOf(drawn);
     const site = `z${(pick % drawn.sites) + 1}`;
     const links = survived(files).links.filter(({ between }) => between.split(':').includes(site));
@@ -119,7 +126,7 @@ describe('the laws of a cut link', () => {
     );
   });
 
-  law('forwarding makes nothing worse, and cures what survive says it cures', 25, linked, (drawn) => {
+  law('forwarding makes nothing worse, and cures what survive says it cures', 25, clusters, (drawn) => {
     const without = survived(linkedFilesOf({ ...drawn, forwards: false }), { require: 'link' });
     const { links } = survived(linkedFilesOf({ ...drawn, forwards: true }));
     for (const before of without.links) {
@@ -132,7 +139,7 @@ describe('the laws of a cut link', () => {
     }
   });
 
-  law('without --require link, the links change no mark', 10, linked, (drawn) => {
+  law('without --require link, the links change no mark', 10, clusters, (drawn) => {
     const marks = (forwards: boolean, plan: object) => {
       const { outcome, safety } = survived(linkedFilesOf({ ...drawn, forwards, plan }), { require: 'host' });
       return [outcome, safety, survived(linkedFilesOf({ ...drawn, forwards, plan })).outcome];
@@ -140,14 +147,19 @@ describe('the laws of a cut link', () => {
     assert.deepEqual(marks(false, { network: { links: [{ between: ['z1', 'z2'] }] } }), marks(true, {}));
   });
 
-  law('--require link passes only if every link is ok, and never on guessed places', 25, linked, (drawn) => {
-    const { links, safety, outcome } = survived(linkedFilesOf(drawn), { require: 'link' });
-    const isSafe = safety?.answer === 'safe';
-    assert.equal(
-      isSafe,
-      links.every(({ status }) => status === 'ok'),
-    );
-    assert.ok(!isSafe || drawn.zones === 'stated');
-    assert.ok(isSafe || outcome.status !== 'ok');
-  });
+  law(
+    '--require link passes only if every link is ok, and never on guessed places',
+    25,
+    clusters,
+    (drawn) => {
+      const { links, safety, outcome } = survived(linkedFilesOf(drawn), { require: 'link' });
+      const isSafe = safety?.answer === 'safe';
+      assert.equal(
+        isSafe,
+        links.every(({ status }) => status === 'ok'),
+      );
+      assert.ok(!isSafe || drawn.zones === 'stated');
+      assert.ok(isSafe || outcome.status !== 'ok');
+    },
+  );
 });
