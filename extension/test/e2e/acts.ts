@@ -18,7 +18,7 @@ ${[1, 2, 3].map(store).join('\n')}
 `;
 
 /** Tests that the buttons of the report change the files. */
-export async function acts(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+export async function testActs(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
   const folder = join(editor.workspace, 'pasted');
   const plan = join(folder, 'pasted.plan.yaml');
@@ -28,7 +28,6 @@ export async function acts(workbench: Workbench, editor: Editor, tally: Tally): 
   await tally.step('a fix in the report edits the topology', async () => {
     mkdirSync(folder);
     writeFileSync(join(folder, 'pasted.yaml'), topology);
-    await workbench.closeAll();
     await workbench.openFile('pasted/pasted.yaml');
     await workbench.runCommand('Regionwise: Show Report');
     await workbench.clickUntil(button('ssh_port'), panelWithText('Probably survives'));
@@ -36,16 +35,11 @@ export async function acts(workbench: Workbench, editor: Editor, tally: Tally): 
   });
 
   await tally.step('one click confirms the zones by subnet in a new plan, and Undo removes it', async () => {
-    const certainVerdict = workbench
-      .webview()
-      .locator('.panel.open', { hasText: /Survives the loss of any one zone/ });
+    const certainVerdict = workbench.webview().locator('.panel.open .verdict', { hasText: /✓.*zone/ });
     await workbench.repeatUntil(() => button('Yes, they are').press('Enter'), certainVerdict);
     assert.match(readFileSync(plan, 'utf8'), /10\.9\.3\.8:\s+labels:\s+zone: z3/);
-    await workbench.screenshot('chips');
     await workbench.undoInNotification('pasted.plan.yaml');
     await button('Yes, they are').waitFor();
     assert.equal(existsSync(plan), false);
-    await workbench.save();
-    await workbench.closeAll();
   });
 }

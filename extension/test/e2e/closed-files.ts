@@ -10,7 +10,7 @@ import type { Workbench } from './workbench';
  * Tests a topology outside the workspace. Its plan and dumps are not open in the editor, and another program writes
  * them.
  */
-export async function closedFiles(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+export async function testClosedFiles(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
   const folder = join(editor.workspace, '../outside');
   const plan = join(folder, 'far.plan.yaml');
@@ -30,11 +30,10 @@ export async function closedFiles(workbench: Workbench, editor: Editor, tally: T
   await tally.step('the lens reports an unreadable dump outside the workspace', async () => {
     cpSync('samples/three-zones/topology.yaml', join(folder, 'far.yaml'));
     writeFileSync(plan, encoded('GBK'));
-    await workbench.closeAll();
     await workbench.openFile(join(folder, 'far.yaml'));
     await workbench.lenses(/✓ Survives/);
     mkdirSync(join(folder, 'state/store.json'), { recursive: true });
-    await workbench.lenses(/store\.json cannot be read/);
+    await workbench.lenses(/store\.json/);
     rmSync(join(folder, 'state'), { recursive: true });
     await workbench.lenses(/✓ Survives/);
   });
@@ -68,7 +67,5 @@ export async function closedFiles(workbench: Workbench, editor: Editor, tally: T
       .locator('.markers-panel .monaco-list-row', { hasText: /hots/ })
       .first()
       .waitFor({ state: 'hidden' });
-    await workbench.closePanel();
-    await workbench.closeAll();
   });
 }

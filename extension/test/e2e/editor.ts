@@ -80,13 +80,22 @@ const settings = {
   'workbench.tips.enabled': false,
 };
 
-/** A shortcut for closing all editors and notifications, because the steps do that often and the palette is slow to open. */
+const closeAll = ['notifications.clearAll', 'workbench.action.closeAllEditors'];
+
+/** An unsaved file would keep its editor open. The explorer comes last, so its focus shows that all is done. */
+const reset = [
+  'workbench.action.closeQuickOpen',
+  'workbench.action.files.saveFiles',
+  'regionwise.clearSimulation',
+  ...closeAll,
+  'workbench.action.closePanel',
+  'workbench.files.action.focusFilesExplorer',
+];
+
+/** The shortcuts of `Workbench.closeAll` and `Workbench.reset`. The walks use them often, and the palette is slow to open. */
 const keybindings = [
-  {
-    key: 'ctrl+alt+f9',
-    command: 'runCommands',
-    args: { commands: ['notifications.clearAll', 'workbench.action.closeAllEditors'] },
-  },
+  { key: 'ctrl+alt+f9', command: 'runCommands', args: { commands: closeAll } },
+  { key: 'ctrl+alt+f10', command: 'runCommands', args: { commands: reset } },
 ];
 
 /** A running VS Code with the extension installed, on a copy of the samples. */

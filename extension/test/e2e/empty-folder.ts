@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
-/** Returns the path of the folder that the walks without the samples share. */
+/** Returns the path of the folder in which new clusters are made. */
 export function emptyFolder(editor: Editor): string {
   return join(editor.workspace, '../shop');
 }
@@ -16,7 +16,7 @@ export async function openEmptyFolder(workbench: Workbench, editor: Editor): Pro
     mkdirSync(folder);
     return workbench.load(url, '.explorer-folders-view');
   }
-  await workbench.closeAll();
+  await workbench.reset();
   for (const name of readdirSync(folder)) rmSync(join(folder, name), { recursive: true });
   await workbench.page
     .locator('.explorer-folders-view .monaco-list-row')

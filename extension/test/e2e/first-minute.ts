@@ -24,25 +24,32 @@ export async function firstMinute(workbench: Workbench, editor: Editor, tally: T
       offered.join(),
       /Design…|Create Plan|Simulate Scenario|What If|New Scenario|Capacity and Cost|Explain Stores/,
     );
-    await workbench.screenshot('first-empty');
     await workbench.clickUntil(sample, workbench.tab('topology.yaml'));
   });
 
   await tally.step('the quick fix of the sample turns ✕ into ✓, and its lenses have sizes', async () => {
     await workbench.lenses(/^✕/);
-    await workbench.screenshot('first-sample');
     await workbench.quickFix(/location-labels/);
     await workbench.lenses(/^✓\sSurvives/);
     await workbench.lenses(/Disks\s\d+\s%(?:\sfull)?,\slimit/);
+    await workbench.save();
+  });
+
+  await tally.step('a step of the walkthrough opens the report, and gets its tick', async () => {
+    const step = page.locator('.getting-started-step', { hasText: 'See the verdict' }).first();
+    const button = step.locator('.monaco-button', { hasText: 'Show Report' });
+    await workbench.runCommand('Welcome: Open Walkthrough');
+    await workbench.pick('Get Started with Regionwise');
+    await workbench.clickUntil(step, button);
+    await workbench.clickUntil(button, workbench.webview().locator('.topology').first());
+    await step.locator('.codicon-getting-started-step-checked').waitFor();
   });
 
   await tally.step(
     'the sample’s report shows the verdict and a definite result for a zone failure',
     async () => {
-      await workbench.runCommand('Regionwise: Show Report');
       const report = workbench.webview();
       await report.locator('.panel.open .verdict', { hasText: /✓\sSurvives/ }).waitFor();
-      await workbench.screenshot('first-overview');
       const frame = await (await report.locator('main').elementHandle())?.ownerFrame();
       assert.ok(frame);
       assert.deepEqual(await audit(frame, everyRule), []);
@@ -57,8 +64,7 @@ export async function firstMinute(workbench: Workbench, editor: Editor, tally: T
         report.locator('.panel.open').getByRole('button', { name: /^Fail .*z3$/, pressed: false }),
         report.locator('.simulation .verdict', { hasText: /✓.*z3/ }).first(),
       );
-      await workbench.save();
-      await workbench.closeAll();
     },
   );
 }
+firstMinute.loadsWindow = true;

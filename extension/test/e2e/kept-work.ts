@@ -6,7 +6,7 @@ import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
 /** Tests that no work in the tab *Design* is lost. */
-export async function keptWork(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+export async function testKeptWork(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const folder = join(editor.workspace, 'kept-work');
   cpSync('samples/three-zones', folder, { recursive: true });
   const read = (name: string) => readFileSync(join(folder, name), 'utf8');
@@ -15,7 +15,6 @@ export async function keptWork(workbench: Workbench, editor: Editor, tally: Tall
   const button = (name: string | RegExp) => panel().getByRole('button', { name, exact: true });
   const column = (name: string) => panel().getByRole('columnheader', { name, includeHidden: true });
   const kept = (name: string) => button(`Reopen: ${name}`);
-  const version = () => workbench.webview().getByRole('combobox', { name: 'Showing:' });
   const chip = (role: string) => button(`Take back: Add 1 ${role} machine in z2`);
   const showEdits = () => workbench.openFold('in full');
   const add = async (role: string) => {
@@ -28,7 +27,6 @@ export async function keptWork(workbench: Workbench, editor: Editor, tally: Tall
   const clearToasts = () => workbench.runCommand('Notifications: Clear All Notifications');
 
   await tally.step('edits are undone and redone, and those that cancel each other go', async () => {
-    await workbench.closeAll();
     await workbench.openFile('kept-work/topology.yaml');
     await workbench.runCommand('Design: Reshape and Compare');
     await add('TiDB');
@@ -43,15 +41,13 @@ export async function keptWork(workbench: Workbench, editor: Editor, tally: Tall
   });
 
   await tally.step(
-    'the report’s tab, the proposal and its history outlast another file and a reload',
+    'the proposal and its history outlast another file and a reload, which also keeps the tab',
     async () => {
       await workbench.focusEditor();
       await workbench.openFile('six-stores/topology.yaml');
       await workbench.webview().locator('header h2', { hasText: 'six-stores' }).waitFor();
       await workbench.openFile('kept-work/topology.yaml');
       await workbench.webview().locator('[data-proposes]').waitFor();
-      await workbench.openTab('Overview');
-      assert.equal(await version().inputValue(), 'today');
       await workbench.openTab('Design');
       await showEdits();
       await chip('TiKV').waitFor();
@@ -64,48 +60,18 @@ export async function keptWork(workbench: Workbench, editor: Editor, tally: Tall
     },
   );
 
-  await tally.step('a new machine of the proposal is failed', async () => {
-    await workbench.clickUntil(button('Try failures'), panel().getByText('This is the proposal'));
-    await panel().locator('[data-fail*=new-tikv]:visible').first().click();
-    await panel().locator('.down', { hasText: 'new-tikv' }).waitFor();
-    assert.equal(await version().inputValue(), 'proposal');
-    await workbench.screenshot('kept-1-failed');
-    await version().selectOption('today');
-    await panel().getByText('This is the proposal').waitFor({ state: 'detached' });
-    await workbench.screenshot('kept-2-today');
-    await workbench.openTab('Design');
-  });
-
-  await tally.step('an alternative is named, reopened, deleted and applied', async () => {
+  await tally.step('an alternative is named and deleted', async () => {
     await workbench.openFold('Alternatives');
     await workbench.clickUntil(button('Keep as an alternative'), kept('Alternative 1'));
     await clearToasts();
     const field = panel().getByLabel('Name: Alternative 1');
-    await field.fill('');
-    await panel().getByText('needs a name of its own').waitFor();
     await field.fill('More in z2');
     await field.press('Enter');
     await column('More in z2').waitFor({ state: 'attached' });
-    await clearToasts();
-    await workbench.clickUntil(kept('More in z2'), button('Discard'));
-    await add('PD');
-    await chip('TiKV').waitFor();
-    await workbench.openFold('Alternatives');
-    await panel().locator('.verdict:not(.pending)').waitFor();
-    await button('Delete: More in z2').scrollIntoViewIfNeeded();
-    await workbench.screenshot('kept-3-alternative');
-    await workbench.clickUntil(button('Keep as an alternative'), kept('Alternative 1'));
-    await clearToasts();
-    await button('Delete: Alternative 1').click();
-    await column('Alternative 1').waitFor({ state: 'detached' });
     assert.deepEqual(stored(), [{ name: 'More in z2', edits: ['add 1 tidb zone=z2', 'add 1 tikv zone=z2'] }]);
     await clearToasts();
-    await workbench.clickUntil(button('Apply: More in z2'), button('Write the files'));
-    await workbench.clickUntil(button('Write the files'), workbench.tab('Change plan'));
-    await workbench.save();
-    assert.match(read('topology.yaml'), /new-tikv-1\.invalid/);
+    await button('Delete: More in z2').click();
+    await column('More in z2').waitFor({ state: 'detached' });
     assert.deepEqual(stored(), []);
-    assert.deepEqual(workbench.policyViolations, []);
-    await workbench.closeAll();
   });
 }

@@ -1,96 +1,70 @@
 /**
- * Tests the packaged extension in a real VS Code. Each test is a "walk" through one feature, and all walks share one
- * editor. To run all or some of them: `npm run package && npm run test:editor [-- WALK…]`.
+ * Tests the packaged extension in a real VS Code. Each test is a "walk" through some features, and all walks share one
+ * editor: `npm run package && npm run test:editor [-- --all | WALK…]`. Without names, it runs the walks of a landing.
+ * `--all` or `TESTS_TIER=all` adds the others.
  */
 
+import { strict as assert } from 'node:assert';
 import { mkdirSync } from 'node:fs';
+import { parseArgs } from 'node:util';
 import { launchChromium, testArgs } from '../../../tools/ci/chromium';
 import { Tally } from '../../../tools/ci/tally';
-import { acts } from './acts';
-import { bare } from './bare';
 import { purchases } from './capacity/purchases';
-import { quarterly } from './capacity/quarterly';
-import { whatIf } from './capacity/what-if';
 import { changes } from './changes';
-import { closedFiles } from './closed-files';
-import { clusterView } from './cluster-view';
-import { design } from './design';
-import { editHint } from './edit-hint';
 import { startEditor } from './editor';
 import { whatFails } from './film/what-fails';
 import { firstMinute } from './first-minute';
 import { following } from './following';
-import { hovers } from './hovers';
-import { importClipboard } from './import';
 import { journey } from './journey';
-import { keptWork } from './kept-work';
-import { lenses } from './lenses';
-import { waves } from './maintenance/waves';
-import { cutLink } from './network/cut-link';
-import { cutsInDrawing } from './network/cuts-in-drawing';
-import { forwarding } from './network/forwarding';
-import { sites } from './network/sites';
+import { newClusters } from './new-clusters/new-clusters';
 import { outcomes } from './outcomes';
-import { allClusters } from './overview/all-clusters';
-import { overlays } from './overview/overlays';
-import { ownMachines } from './own-machines';
-import { palette } from './palette';
 import { planning } from './plan';
 import { reshape } from './reshape';
 import { rightFiles } from './right-files';
-import { sampleRows } from './sample-rows';
-import { fullCluster, oddStore, pods } from './saved-state';
 import { scenarios } from './scenarios';
 import { tutorial } from './tutorial';
+import type { Walk } from './walk';
+import { waves } from './waves';
 import { Workbench } from './workbench';
+import { writing } from './writing';
 
 const screenshots = 'out/screenshots';
 
-const walks = {
+const walks: Readonly<Record<string, Walk>> = {
   journey,
+  writing,
   outcomes,
   waves,
-  planning,
-  palette,
-  following,
-  acts,
-  scenarios,
-  changes,
-  lenses,
-  bare,
-  editHint,
-  hovers,
   whatFails,
-  whatIf,
-  purchases,
-  quarterly,
-  reshape,
-  sites,
-  cutLink,
-  ownMachines,
-  forwarding,
-  cutsInDrawing,
-  keptWork,
   tutorial,
-  closedFiles,
-  oddStore,
-  pods,
-  fullCluster,
-  sampleRows,
-  overlays,
+  planning,
+  purchases,
+  reshape,
+  following,
+  // These two trust the folder. The walks above show that the extension works without that.
+  changes,
+  scenarios,
   // These walks leave the folder of the samples, and come last so that it need not be loaded again.
-  design,
-  importClipboard,
-  clusterView,
-  allClusters,
+  newClusters,
   firstMinute,
   rightFiles,
 };
 
+function chooseWalks(): [string, Walk][] {
+  const { values, positionals: names } = parseArgs({
+    options: { all: { type: 'boolean' } },
+    allowPositionals: true,
+  });
+  if (names.some((name) => !Object.hasOwn(walks, name)))
+    throw new Error(`The walks are: ${Object.keys(walks).join(', ')}`);
+  const runsAll = values.all === true || process.env.TESTS_TIER === 'all';
+  return Object.entries(walks).filter(([name, { tier }]) =>
+    names.length > 0 ? names.includes(name) : runsAll || tier === 'landing',
+  );
+}
+
 async function main(): Promise<void> {
-  const names = process.argv.slice(2);
-  const chosen = Object.entries(walks).filter(([name]) => names.length === 0 || names.includes(name));
-  if (chosen.length < names.length) throw new Error(`The walks are: ${Object.keys(walks).join(', ')}`);
+  const chosen = chooseWalks();
   mkdirSync(screenshots, { recursive: true });
   const editor = await startEditor('out/regionwise.vsix', 'samples');
   // Stop the editor too if the tests are interrupted.
@@ -105,11 +79,19 @@ async function main(): Promise<void> {
     });
     const workbench = new Workbench(page, screenshots);
     const tally = new Tally('e2e', (step) => workbench.screenshot(`failed-${step.replaceAll(/\W+/g, '-')}`));
-    await workbench.load(editor.url);
     for (const [name, walk] of chosen) {
       console.log(name);
+      if (!walk.loadsWindow && page.url() !== editor.url) await workbench.load(editor.url);
       await walk(workbench, editor, tally);
+      // The reset follows the walk, so that a run of one walk also shows that it leaves nothing open for the next.
+      await workbench.reset();
     }
+    await tally.step('no webview has broken its security policy', async () => {
+      assert.deepEqual(workbench.policyViolations, []);
+    });
+    await tally.step('the log has no errors', async () => {
+      assert.doesNotMatch(editor.log(), /\[error\]/i);
+    });
     tally.close();
   } finally {
     await browser.close();

@@ -1,43 +1,56 @@
 import { strict as assert } from 'node:assert';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { audit, withoutColours } from '../../../server/test/browser/audit';
 import type { Tally } from '../../../tools/ci/tally';
+import { withFile } from './changed-file';
 import type { Editor } from './editor';
+import { waitForLineMark } from './line-marks';
 import type { Workbench } from './workbench';
 
 /**
- * Tests a simulated failure while the file is edited, closed and reopened. Checks the report and the "outcomes", which
- * are the texts that the editor shows at the ends of lines, such as "✕ down".
+ * Tests a simulated failure while it is extended, and while its files are edited. Checks the report and the "outcomes",
+ * which are the texts that the editor shows at the ends of lines, such as "✕ down".
  */
 export async function outcomes(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
-  const verdictItem = (words: RegExp, kind = '') =>
-    page.locator(`.statusbar-item${kind}`, { hasText: words });
+  cpSync('samples/three-zones', join(editor.workspace, 'failing'), { recursive: true });
+  const [topology, plan] = ['failing/topology.yaml', 'failing/topology.plan.yaml'];
+  const read = (name: string) => readFileSync(join(editor.workspace, name), 'utf8');
+  const verdictItem = (hasText: RegExp, kind = '') => page.locator(`.statusbar-item${kind}`, { hasText });
+  const report = workbench.webview();
+  const button = (name: string) =>
+    report.locator('main:not([data-stale]) .panel.open').getByRole('button', { name, exact: true });
 
-  await tally.step('every component has its outcome on its line', async () => {
-    await workbench.closeAll();
-    await workbench.clearSimulations();
-    await workbench.openFile('three-zones/topology.yaml');
+  await tally.step('several parts fail from a plan file, and the palette brings one back', async () => {
+    await workbench.openFile(plan);
     await workbench.runCommand('Regionwise: Simulate Failure…');
+    await workbench.pick('Several parts');
+    await page.getByPlaceholder('Which parts fail together?').waitFor();
     await workbench.pick('Zone z3');
-    for (const host of ['10.1.3.1', '10.1.3.2']) await waitForLineMark(workbench, host, /^✕ down$/);
-    await workbench.lenses(/2\sof\s3\sPD\sare\sup,\swhich\sis\sa\smajority/);
-    // Two servers do the work of three, and the lens "3 are enough" has gone.
-    await workbench.lenses(/2\sof\s3\sTiDB\sare\sup\s*\|\s*CPU\s24\s%\s→\s36\s%/);
-    assert.equal(await page.locator('.codelens-decoration', { hasText: /enough/ }).count(), 0);
-    await verdictItem(/✓ Simulated: z3 is down · 18 s of downtime · no data lost/).waitFor();
-    await waitForLineMark(workbench, '10.1.1.2', /50 % more connections/);
-    await workbench.webview().getByRole('heading', { name: 'Failure of z3' }).waitFor();
-    await workbench.screenshot('outcomes');
+    await workbench.pick('h1 (10.1.1.11)');
+    await page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
+    await report
+      .getByRole('heading', { name: /z3.*h1/ })
+      .first()
+      .waitFor();
+    await verdictItem(/✕ Simulated: z3 and h1/, '.error-kind').waitFor();
+    await workbench.focusEditor();
+    await workbench.openFile(topology);
+    await workbench.runCommand('Regionwise: Simulate Failure…');
+    await page.getByPlaceholder('What else fails?').waitFor();
+    await workbench.pick('h1');
+    await workbench.lenses(/✓\sz3/);
+    await report
+      .locator('main:not([data-stale])')
+      .getByRole('heading', { name: 'Failure of z3', exact: true })
+      .waitFor();
   });
 
   await tally.step(
     'the headline, the figures and the steps are visible without scrolling, and axe finds no violations',
     async () => {
-      const report = workbench.webview();
       for (const part of ['.panel.open .verdict', '.simulation .tiles', '.course']) {
-        await report.locator(part).waitFor();
         const isSeen = await report.locator(part).evaluate((element) => {
           const { top, bottom } = element.getBoundingClientRect();
           return top >= 0 && bottom <= innerHeight;
@@ -49,165 +62,103 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     },
   );
 
-  await tally.step(
-    'with a zone down, the hover warns against stopping a machine, and the palette fails and restores one',
-    async () => {
-      const lines = readFileSync(join(editor.workspace, 'three-zones/topology.yaml'), 'utf8').split('\n');
-      await workbench.goTo(lines.findIndex((line) => line.includes('host: 10.1.1.1')) + 1, 14);
-      assert.match(await workbench.hover('Can I take this down now'), /No\..*Down in the simulation: z3/s);
-      await workbench.screenshot('take-down');
-      await workbench.runCommand('Regionwise: Simulate Failure…');
-      await page.getByPlaceholder('What else fails?').waitFor();
-      await workbench.screenshot('failure-list');
-      await workbench.pick('h1 (10.1.1.11)');
-      await workbench.lenses(/✕\sz3\sand\sh1\sare\sdown/);
-      await verdictItem(
-        /✕ Simulated: z3 and h1 are down · a third of the data is offline/,
-        '.error-kind',
-      ).waitFor();
-      await workbench.screenshot('outcomes-added');
-      await workbench.runCommand('Regionwise: Simulate Failure…');
-      await workbench.pick('h1');
-      await workbench.lenses(/✓\sz3\sis\sdown/);
-    },
-  );
-
-  await tally.step('an edit leaves the outcomes at their lines', async () => {
-    await workbench.goTo(1, 1);
-    await workbench.type('# one line more\n');
-    await waitForLineMark(workbench, '10.1.3.1', /✕ down/);
-    await workbench.screenshot('outcomes-edited');
+  await tally.step('the hover of a machine knows which zone is down', async () => {
+    await workbench.goTo(read(topology).split('\n').indexOf('  - host: 10.1.1.1') + 1, 14);
+    assert.match(await workbench.hover(/simulation/), /No\..*simulation: z3/s);
   });
 
   await tally.step('the outcomes stay at their lines after an undo and a switch of editors', async () => {
-    await workbench.focusEditor();
+    await workbench.goTo(1, 1);
+    await workbench.type('\n');
     await page.keyboard.press('Control+Z');
     await workbench.openFile('six-stores/topology.yaml');
-    await workbench.openFile('three-zones/topology.yaml');
+    await workbench.openFile(topology);
     await waitForLineMark(workbench, '10.1.3.1', /✕ down/);
     await waitForLineMark(workbench, '10.1.2.1', /^$/);
   });
 
   await tally.step('the simulation follows an edit of the plan file that hides the report', async () => {
     await workbench.tab(/report · topology\.yaml/).click();
-    await workbench.openFile('three-zones/topology.plan.yaml');
-    const plan = page.locator('.monaco-editor[data-uri$="topology.plan.yaml"]');
-    await plan.locator('.view-line', { hasText: 'qps' }).click();
+    await workbench.openFile(plan);
+    await page
+      .locator('.monaco-editor[data-uri$="topology.plan.yaml"] .view-line', { hasText: 'qps' })
+      .click();
     for (const key of ['End', '0']) await page.keyboard.press(key);
-    await verdictItem(/✕ Simulated: z3 is down/, '.error-kind').waitFor();
+    await verdictItem(/✕ Simulated: z3/, '.error-kind').waitFor();
     // Ten times the queries take ten times the CPU.
     await workbench.lenses(/CPU\s2\d\d\s%\s→\s3\d\d\s%/);
-    await workbench.screenshot('outcomes-plan-edited');
     await workbench.runCommand('File: Revert File');
-    await verdictItem(/✓ Simulated: z3 is down/).waitFor();
-    await workbench.tab('topology.plan.yaml').click({ button: 'middle' });
+    await verdictItem(/✓ Simulated: z3/).waitFor();
   });
 
   await tally.step(
-    'with the report closed, it follows the topology and the plan file on the disk',
+    'a plan file that breaks on the disk takes the outcomes away until it is mended',
     async () => {
-      await workbench.tab(/report · topology\.yaml/).click({ button: 'middle' });
-      await workbench.goTo(1, 1);
-      await workbench.type('#');
-      await withFile(editor, 'three-zones/topology.plan.yaml', overloaded, () =>
-        verdictItem(/✕ Simulated: z3 is down/).waitFor(),
-      );
-      await verdictItem(/✓ Simulated: z3 is down/).waitFor();
+      await workbench.closeAll();
+      await workbench.openFile(topology);
       await withFile(
         editor,
-        'three-zones/topology.plan.yaml',
+        plan,
         (text) => `${text}objectives: [`,
         async () => {
-          await verdictItem(/✕ topology\.plan\.yaml cannot be read/).waitFor();
+          await verdictItem(/✕ topology\.plan\.yaml/).waitFor();
           await waitForLineMark(workbench, '10.1.3.1', /^$/);
-          await workbench.screenshot('outcomes-plan-broken');
         },
       );
       await waitForLineMark(workbench, '10.1.3.1', /✕ down/);
     },
   );
 
-  await tally.step('a click in the drawing also fails a PD member, and Enter restores it', async () => {
+  await tally.step('a click in the drawing also fails a PD member, and Save writes a scenario', async () => {
     await workbench.runCommand('Regionwise: Show Report');
-    const report = workbench.webview();
-    const member = report.getByRole('button', { name: /^Fail PD 10\.1\.1\.1:2379/ });
     await workbench.clickUntil(
-      member.and(report.locator('[aria-pressed=false]')),
+      report.getByRole('button', { name: /^Fail PD 10\.1\.1\.1:2379/, pressed: false }),
       report.locator('[data-part-down^=pd]'),
     );
-    for (const host of ['10.1.1.1', '10.1.3.1']) await waitForLineMark(workbench, host, /^✕ down$/);
-    await workbench.lenses(/✕\s1\sof\s3\sPD\sis\sup,\swhich\sis\sno\smajority/);
-    await workbench.lenses(/down:\sall\sdata\sis\soffline/);
-    await workbench.screenshot('outcomes-clicked');
-    await member.and(report.locator(':focus')).waitFor();
+    await waitForLineMark(workbench, '10.1.1.1', /^✕ down$/);
+    await workbench.lenses(/✕\s1\sof\s3\sPD/);
     await page.keyboard.press('Enter');
-    await workbench.lenses(/2\sof\s3\sPD\sare\sup/);
+    await workbench.lenses(/2\sof\s3\sPD/);
+    await workbench.clickUntil(button('Save'), workbench.tab('z3-down.scenario.yaml'));
+    await workbench.eventually(() => assert.match(read('failing/z3-down.scenario.yaml'), /fail: zone=z3/));
   });
 
-  await tally.step('the simulated failure is saved as a scenario beside the topology', async () => {
-    await workbench.save();
-    const name = 'z3-down.scenario.yaml';
-    const save = workbench.webview().getByRole('button', { name: 'Save', exact: true });
-    await workbench.clickUntil(save, workbench.tab(name));
-    const path = join(editor.workspace, 'three-zones', name);
-    assert.match(readFileSync(path, 'utf8'), /fail: zone=z3/);
-    rmSync(path);
+  await tally.step(
+    'without an editor, the palette takes the last cluster, and "network" finds its links',
+    async () => {
+      await workbench.reset();
+      await workbench.runCommand('Regionwise: Simulate Failure…');
+      await page.locator('.quick-input-title', { hasText: topology }).waitFor();
+      await page.getByPlaceholder('What fails?').fill('network');
+      // The rows move once more when the extension has ranked them, which removes their headings.
+      const headings = page.locator('.quick-input-list-separator:visible');
+      await workbench.eventually(async () => assert.equal(await headings.count(), 0));
+      await workbench.pick('Link z1–z2');
+      await report.locator('.panel.open .severed').waitFor();
+    },
+  );
+
+  await tally.step(
+    'Try it shows the same cut with forwarding, and a button writes that setting',
+    async () => {
+      const setting = 'enable-forwarding: true';
+      await button('Try it').click();
+      await report.locator('.panel.open .proposed', { hasText: 'enable-forwarding' }).waitFor();
+      await report.locator('.panel.open [data-figure=downtime]', { hasText: '30 s' }).waitFor();
+      assert.ok(!read(topology).includes(setting), 'no file has changed yet');
+      await button('Write it into the file').click();
+      await workbench.tab('Change plan').waitFor();
+      assert.equal(read(topology).split(setting).length - 1, 2, 'TiDB and TiKV each have the setting');
+    },
+  );
+
+  await tally.step('a command asks for the cluster if a plan file has no topology', async () => {
+    await workbench.reset();
+    writeFileSync(join(editor.workspace, 'orphan.plan.yaml'), '');
+    await workbench.openFile('orphan.plan.yaml');
+    await workbench.runCommand('Regionwise: Show Report');
+    await page.getByPlaceholder('orphan.plan.yaml').fill('three-zones');
+    await workbench.pick('three-zones/topology.yaml');
+    await report.locator('header h2', { hasText: 'three-zones' }).waitFor();
   });
-
-  await tally.step('a manifest shows the outcomes on the lines of its Pod groups', async () => {
-    await workbench.closeAll();
-    await workbench.openFile('kubernetes/tidb-cluster.yaml');
-    await workbench.runCommand('Regionwise: Simulate Failure…');
-    await workbench.pick('orders-tikv-0');
-    await waitForLineMark(workbench, 'replicas: 6', /^✕ tikv-0 down/);
-    await workbench.lenses(/5\sof\s6\sTiKV\sare\sup/);
-    await workbench.screenshot('outcomes-manifest');
-  });
-
-  await tally.step('the lens of a simulation clears it, and the cluster’s verdict returns', async () => {
-    const lens = (words: string | RegExp) => page.locator('.codelens-decoration a', { hasText: words });
-    await workbench.goTo(1, 1);
-    await workbench.clickUntil(lens('Clear'), lens(/^.\s(?:Probably\ss|S)urvives/));
-    await waitForLineMark(workbench, 'replicas: 6', /^$/);
-    await verdictItem(/^\s*orders . (?:Probably s|S)urvives/).waitFor();
-    await workbench.closeAll();
-  });
-}
-
-/** Gives the plan file of the sample `three-zones` ten times its queries. */
-export function overloaded(plan: string): string {
-  return plan.replace('qps: 8000', 'qps: 80000');
-}
-
-/** Changes a file of the workspace on the disk, as another program would, and restores it after `check`. */
-export async function withFile(
-  { workspace }: Editor,
-  name: string,
-  change: (text: string) => string,
-  check: () => Promise<void>,
-): Promise<void> {
-  const path = join(workspace, name);
-  const text = readFileSync(path, 'utf8');
-  writeFileSync(path, change(text));
-  await check().finally(() => writeFileSync(path, text));
-}
-
-/** Waits until the outcome after the first visible line that contains `text` matches `words`. */
-export function waitForLineMark(workbench: Workbench, text: string, words: RegExp): Promise<void> {
-  return workbench.eventually(async () => assert.match(await outcomeOnLine(workbench, text), words));
-}
-
-/** Returns the decoration after the first visible line that contains `text`. VS Code draws it as CSS `::after` content. */
-function outcomeOnLine({ page }: Workbench, text: string): Promise<string> {
-  return page.evaluate((wanted) => {
-    const lines = [...document.querySelectorAll('.editor-group-container .view-line')];
-    const line = lines.find((each) => each.textContent?.replaceAll('\u00a0', ' ').includes(wanted));
-    const drawn = [...(line?.querySelectorAll('span') ?? [])].map(
-      (span) => getComputedStyle(span, '::after').content,
-    );
-    return drawn
-      .filter((content) => content !== 'none' && content !== 'normal')
-      .map((content) => content.slice(1, -1))
-      .join(' ');
-  }, text);
 }

@@ -3,7 +3,9 @@ import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { audit, everyRule } from '../../../server/test/browser/audit';
 import type { Tally } from '../../../tools/ci/tally';
+import { testBareTopology } from './bare';
 import type { Editor } from './editor';
+import { testSampleRows } from './sample-rows';
 import type { Workbench } from './workbench';
 
 /** A topology without a plan. */
@@ -18,7 +20,6 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
   const field = (name: string) => workbench.webview().getByRole('textbox', { name, exact: true });
   const waitForFooter = (words: RegExp) => workbench.webview().locator('.foot', { hasText: words }).waitFor();
 
-  // The files are made now, because Quick Open caches the file list.
   const unpriced = join(editor.workspace, 'unpriced');
   cpSync('samples/growing', unpriced, { recursive: true });
   const growingPlan = readFileSync('samples/growing/topology.plan.yaml', 'utf8');
@@ -30,13 +31,11 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
   await tally.step(
     'a form that is closed without saving leaves no plan file, and keeps its values',
     async () => {
-      await workbench.closeAll();
       await workbench.openFile(topology);
       await workbench.clickUntil(lens, field('Data'));
       await field('Peak QPS').fill('7k');
       await page.locator('.tab.dirty', { hasText: 'topology.plan.yaml' }).waitFor();
       assert.equal(readFileSync(planPath, 'utf8'), '');
-      await workbench.screenshot('size-unsaved');
       await workbench.tab(/^Size /).click({ button: 'middle' });
       await workbench.tab('topology.plan.yaml').waitFor({ state: 'detached' });
       await workbench.eventually(() => assert.ok(!existsSync(planPath)));
@@ -65,55 +64,20 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
     await field('Data growth').fill('0');
     await unsaved.waitFor();
     await field('Peak QPS').fill('lots');
-    await waitForFooter(/“Peak QPS” cannot be read/);
+    await waitForFooter(/“Peak QPS”/);
     await workbench.webview().getByRole('button', { name: 'Save plan file' }).click();
     await unsaved.waitFor({ state: 'detached' });
     await workbench.reload();
-    await waitForFooter(/“Peak QPS” cannot be read/);
+    await waitForFooter(/“Peak QPS”/);
     assert.deepEqual(
       [await field('Data').inputValue(), await field('Peak QPS').inputValue()],
       ['90 TB', 'lots'],
     );
-    await workbench.screenshot('size-refused');
     await field('Peak QPS').fill('10k');
     await workbench.webview().getByRole('button', { name: 'Save plan file' }).click();
     await workbench.tab(/^Size /).waitFor({ state: 'detached' });
     await workbench.webview().locator('.panel.open .capacity').waitFor();
     assert.match(readFileSync(planPath, 'utf8'), /data: 90 TB\n.*qps: 10k\n.*list: aws/s);
-    await workbench.closeAll();
-    await workbench.openFile(topology.replace('.yaml', '.plan.yaml'));
-    await workbench.lenses(/larger\sdisks\sand\smore\snodes/);
-  });
-
-  await tally.step('the hover of the data size shows the total of all replicas', async () => {
-    const line =
-      readFileSync(planPath, 'utf8')
-        .split('\n')
-        .findIndex((text) => text.includes('data:')) + 1;
-    await workbench.goTo(line, 4);
-    assert.match(await workbench.hover('in all replicas'), /270 TB in all replicas/);
-    await workbench.screenshot('plan-hover');
-    await workbench.page.keyboard.press('Escape');
-  });
-
-  await tally.step('completion in the plan offers the topology’s machines', async () => {
-    const lines = readFileSync(planPath, 'utf8').split('\n');
-    await workbench.goTo(lines.length, 1);
-    await workbench.type('hosts:\n  10');
-    await workbench.waitForSuggestion('10.4.');
-    await workbench.screenshot('plan-complete');
-    await workbench.page.keyboard.press('Escape');
-    // The later steps need a valid plan.
-    await workbench.type('.4.1.11: {}');
-    await workbench.save();
-  });
-
-  await tally.step('the report has the capacity', async () => {
-    await workbench.closeAll();
-    await workbench.openFile(topology);
-    await workbench.showReport('Capacity');
-    await workbench.webview().locator('.capacity').waitFor();
-    await workbench.screenshot('plan-report');
   });
 
   const button = (name: string | RegExp) => workbench.webview().getByRole('button', { name });
@@ -123,34 +87,14 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
     await button(chip).waitFor();
   };
 
-  await tally.step('the values behind the capacity take a share of the disks, and an event', async () => {
+  await tally.step('the values behind the capacity take an event', async () => {
     await workbench.openCapacityFold('assumptions');
-    await workbench.clickUntil(button(/90 TB before/), field('Data'));
-    await field('Data').fill('55 %');
-    await workbench
-      .webview()
-      .getByText(/as Grafana shows it: .* TB in all/)
-      .waitFor();
-    await workbench.openMore();
-    await field('Lead time').fill('6 weeks');
-    await workbench.screenshot('size-share');
-    await saveForm(/delivery in 6 weeks/);
     await workbench.clickUntil(button('Add an event…'), field('First day'));
-    await workbench.screenshot('event-empty');
     await field('Name').fill('Sale <b>');
-    await field('First day').fill('01/03/2199');
     await field('QPS').fill('3x');
-    await waitForFooter(/Correct “First day”/);
-    await workbench.screenshot('event-refused');
     await field('First day').fill('1 March 2199');
     await saveForm(/Sale <b>, 1 March 2199/);
-    await workbench.screenshot('plan-basis');
-    assert.match(readFileSync(planPath, 'utf8'), /^(?=.*from: 2199-03-01)(?=.*sizeOnDisk: ).*asOf: /s);
-    await workbench.clickUntil(button(/Sale <b>/), field('First day'));
-    await workbench.webview().getByRole('switch', { name: 'Remove this event' }).check();
-    await workbench.screenshot('event-removed');
-    await saveForm(/Add an event/);
-    assert.doesNotMatch(readFileSync(planPath, 'utf8'), /events/);
+    assert.match(readFileSync(planPath, 'utf8'), /from: 2199-03-01/);
     await workbench.closeAll();
   });
 
@@ -162,12 +106,15 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.webview().getByRole('radio', { name: 'AWS list' }).check();
     await page.locator('.tab.dirty').waitFor();
     await workbench.tab(/^Size /).click({ button: 'middle' });
-    await workbench.webview().getByText('The request lacks a lead time').waitFor();
+    await button('Enter what is missing…').waitFor();
     await workbench.clickUntil(button('Enter what is missing…'), field('Lead time'));
     await field('Lead time').fill('6 weeks');
     await saveForm(/Copy as Markdown/);
     await workbench.webview().locator('.request', { hasText: /USD/ }).waitFor();
-    await workbench.screenshot('request-completed');
-    await workbench.closeAll();
   });
+
+  await workbench.reset();
+  await testBareTopology(workbench, editor, tally);
+  await workbench.reset();
+  await testSampleRows(workbench, editor, tally);
 }

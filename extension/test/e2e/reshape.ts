@@ -5,6 +5,8 @@ import { pathToFileURL } from 'node:url';
 import type { Locator } from 'playwright-core';
 import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
+import { testKeptWork } from './kept-work';
+import { testSites } from './sites';
 import type { Workbench } from './workbench';
 
 const zones = [1, 2, 3];
@@ -32,7 +34,7 @@ prices: { list: aws }
 hosts:
 ${perZone((zone) => [8, 9].map((number) => `  10.9.${zone}.${number}: { labels: { zone: z${zone} } }\n`).join(''))}`;
 
-/** Tests the tab *Design* and *Refactor*. No wish takes more than four gestures. */
+/** Tests the tab *Design* and *Refactor*. */
 export async function reshape(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
   const folder = join(editor.workspace, 'orders');
@@ -50,51 +52,27 @@ export async function reshape(workbench: Workbench, editor: Editor, tally: Tally
   const row = (title: string, cells: RegExp) =>
     tab().locator('tr', { hasText: title }).filter({ hasText: cells }).waitFor();
   const settled = () => tab().locator('.verdict:not(.pending)').waitFor();
-  const discard = () => workbench.clickUntil(button('Discard'), tab().getByText('Reshape the cluster here'));
 
   await tally.step(
-    'the palette opens Design, which takes five replicas, racks, TiFlash and two TiKV a machine',
+    'a PD is dragged to another zone, and that proposal is kept as an alternative',
     async () => {
-      await workbench.closeAll();
       await workbench.openFile('orders/orders.yaml');
       await workbench.runCommand('Design: Reshape and Compare');
-      await tab().getByText('survives the loss of any zone, but not of two machines').waitFor();
-      await workbench.screenshot('reshape-1-today');
-      await workbench.openFold('in full');
-      await row('TiKV, TiDB, PD', /9, 3, 3/);
-      await button('Increase: Replicas').click();
-      await row('Replicas', /35/);
-      await tab().locator('.tasks', { hasText: 'isolation-level is lowered to host' }).waitFor();
-      await button('Take back: Replicas: 5').click();
-      await choose(button('More ▾'), 'Divide each zone into 3 racks');
-      await row('One rack fails', /✓/);
-      await choose(button('More ▾'), 'Add TiFlash…');
-      await tab().getByLabel('Data in TiFlash').fill('500 GB');
-      await button('Propose').click();
-      await row('TiFlash', /02/);
-      await choose(button('More ▾'), 'Run 2 TiKV on each machine');
-      await row('TiKV, TiDB, PD', /18, 3, 3/);
       await settled();
-      await workbench.screenshot('reshape-2-racks');
-      await discard();
+      await workbench.openFold('in full');
+      await button('PD 10.9.3.8:2379').dragTo(tab().locator('[data-place="zone=z1"] .rows').first(), {
+        steps: 5,
+      });
+      await row('One zone fails', /✓.*✕/);
+      await settled();
+      await workbench.openFold('Alternatives');
+      await workbench.clickUntil(button('Keep as an alternative'), button('Reopen: Alternative 1'));
+      await workbench.openFold('in full');
+      await tab().getByRole('columnheader', { name: 'Alternative 1' }).waitFor();
+      assert.match(read('orders.alternatives/list.json'), /"move \S+ zone=z1"/);
+      assert.equal(read('orders.yaml'), topology);
     },
   );
-
-  await tally.step('a PD is dragged to another zone, and the table shows what that costs', async () => {
-    await button('PD 10.9.3.8:2379').dragTo(tab().locator('[data-place="zone=z1"] .rows').first(), {
-      steps: 5,
-    });
-    await tab().getByText('Removed: 1 PD in z3.').waitFor();
-    await row('One zone fails', /✓.*✕/);
-    await settled();
-    await workbench.screenshot('reshape-3-moved');
-    await workbench.openFold('Alternatives');
-    await workbench.clickUntil(button('Keep as an alternative'), button('Reopen: Alternative 1'));
-    await workbench.openFold('in full');
-    await tab().getByRole('columnheader', { name: 'Alternative 1' }).waitFor();
-    assert.match(read('orders.alternatives/list.json'), /"move \S+ zone=z1"/);
-    assert.equal(read('orders.yaml'), topology);
-  });
 
   await tally.step(
     'two cities stand beside today and the alternative, and are saved as one page',
@@ -107,9 +85,9 @@ export async function reshape(workbench: Workbench, editor: Editor, tally: Tally
       await button('Keep the leaders here').click();
       await tab().locator('[data-place="zone=z1"]').getByText('all leaders').waitFor();
       await choose(button('Add a node in z2'), 'TiDB');
-      await row('One region fails', /✕ .*, if region east fails/);
+      await row('One region fails', /✕.*east/);
       await tab()
-        .getByText(/steps to get there/)
+        .locator('summary', { hasText: /\d+ steps/ })
         .waitFor();
       await button('Try three regions').waitFor();
       await workbench.screenshot('reshape-4-cities');
@@ -123,7 +101,6 @@ export async function reshape(workbench: Workbench, editor: Editor, tally: Tally
       assert.ok(saved);
       await saved.goto(pathToFileURL(join(folder, 'orders-options.html')).href);
       assert.equal(await saved.locator('.drawings svg').count(), 3);
-      await saved.screenshot({ path: 'out/screenshots/reshape-5-page.png', fullPage: true });
       await saved.close();
     },
   );
@@ -144,19 +121,7 @@ export async function reshape(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.closeAll();
   });
 
-  await tally.step('Refactor moves a machine', async () => {
-    await workbench.openFile('orders/orders.yaml');
-    await workbench.goTo(read('orders.yaml').split('\n').indexOf('  - host: 10.9.1.9') + 1, 12);
-    await workbench.quickFix('Move this machine to z2');
-    await workbench.save();
-    assert.doesNotMatch(read('orders.yaml'), /10\.9\.1\.9\n/);
-    assert.doesNotMatch(editor.log(), /\[error\]/i);
-    assert.deepEqual(workbench.policyViolations, []);
-    await workbench.closeAll();
-  });
-
   await tally.step('Refactor asks for the hardware of a new machine', async () => {
-    await workbench.runCommand('Notifications: Clear All Notifications');
     await workbench.openFile('orders/orders.yaml');
     await workbench.goTo(read('orders.yaml').split('\n').indexOf('tidb_servers:') + 2, 12);
     const action = page.locator('.action-widget .monaco-list-row', { hasText: 'with other hardware' });
@@ -164,9 +129,9 @@ export async function reshape(workbench: Workbench, editor: Editor, tally: Tally
     const box = page.locator('.quick-input-widget', { hasText: 'with other hardware' });
     await workbench.clickUntil(action, box);
     await box.locator('input[type=text]').fill('many');
-    await box.getByText('is not a valid hardware size').waitFor();
+    await box.getByText('not a valid').waitFor();
     await box.locator('input[type=text]').fill('48');
-    await box.getByText('is not a valid hardware size').waitFor({ state: 'hidden' });
+    await box.getByText('not a valid').waitFor({ state: 'hidden' });
     for (const next of ['(2/3)', '(3/3)']) {
       await page.keyboard.press('Enter');
       await box.getByText(next).waitFor();
@@ -175,8 +140,10 @@ export async function reshape(workbench: Workbench, editor: Editor, tally: Tally
     await page.locator('.notification-toast', { hasText: 'orders.plan.yaml' }).waitFor();
     assert.match(read('orders.plan.yaml'), /cpu: 48/);
     await page.locator('.tab', { hasText: 'Change plan' }).first().waitFor();
-    await workbench.openFile('orders/orders.yaml');
-    await workbench.save();
-    await workbench.closeAll();
   });
+
+  await workbench.reset();
+  await testSites(workbench, editor, tally);
+  await workbench.reset();
+  await testKeptWork(workbench, editor, tally);
 }

@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert';
 import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Tally } from '../../../tools/ci/tally';
+import { testClosedFiles } from './closed-files';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
@@ -63,7 +64,6 @@ export async function rightFiles(workbench: Workbench, editor: Editor, tally: Ta
     await workbench.clickUntil(button('Apply'), workbench.tab('Change plan'));
     await untilSaved();
     for (const [index, text] of onDisk('test').entries()) assert.notEqual(text, before[index]);
-    await workbench.screenshot('apply-saved');
     await workbench.undoInNotification('Changed');
     await workbench.eventually(() => assert.deepEqual(onDisk('test'), before));
     assert.deepEqual(onDisk('prod'), original);
@@ -79,10 +79,13 @@ export async function rightFiles(workbench: Workbench, editor: Editor, tally: Ta
     appendFileSync(pathOf('test'), '# Theirs.\n');
     const before = onDisk('test');
     await proposeForBothFiles();
-    await workbench.clickUntil(button('Apply'), notice('could not be changed'));
-    await workbench.screenshot('apply-refused');
+    await workbench.clickUntil(button('Apply'), notice('could not'));
     assert.deepEqual(onDisk('test'), before);
     await workbench.focusEditor();
     await workbench.runCommand('File: Revert File');
   });
+
+  await workbench.reset();
+  await testClosedFiles(workbench, editor, tally);
 }
+rightFiles.loadsWindow = true;

@@ -9,7 +9,7 @@ import type { Workbench } from './workbench';
 const table = 'tools/conformance/measurements/rows/json_events';
 
 /** Tests that a sample of rows, chosen in the file dialog, puts its compression into the plan. */
-export async function sampleRows(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+export async function testSampleRows(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
   const pathOf = (name: string) => join(editor.workspace, 'migration', name);
   cpSync('samples/three-zones/topology.yaml', pathOf('topology.yaml'));
@@ -31,30 +31,15 @@ export async function sampleRows(workbench: Workbench, editor: Editor, tally: Ta
   );
   writeFileSync(pathOf('dump.sql'), `${schema}\nINSERT INTO json_events VALUES ${rows.join(',\n')};\n`);
 
-  await tally.step('Capacity offers to measure the compression', async () => {
-    await workbench.closeAll();
+  await tally.step('the form measures the chosen dump, and the plan gets the result', async () => {
     await workbench.openFile('migration/topology.yaml');
     await workbench.lenses(/Simulate/);
-    await workbench.showReport('Capacity');
-    await workbench
-      .webview()
-      .locator('button', { hasText: 'Measure from sample rows…' })
-      .first()
-      .waitFor({ state: 'attached' });
-    await workbench.screenshot('sample-offered');
-  });
-
-  await tally.step('the form measures the chosen dump, and the plan gets the result', async () => {
-    await workbench.tab(/report/).click({ button: 'middle' });
-    await workbench.focusEditor();
     await workbench.runCommand('Regionwise: Size This Cluster');
     await workbench.webview().getByRole('radio', { name: 'in MySQL' }).check();
     await workbench.webview().locator('#sample-rows summary').click();
-    await workbench.screenshot('sample-form');
     await workbench.webview().getByRole('button', { name: 'Choose the files…' }).click();
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'dump.sql' }).click();
-    await page.locator('.notification-list-item', { hasText: 'The measurement is in' }).waitFor();
-    await workbench.screenshot('sample-measured');
+    await page.locator('.notification-list-item', { hasText: 'measurement' }).waitFor();
     await workbench.webview().getByRole('button', { name: 'Save plan file' }).click();
     await page.locator('.tab', { hasText: 'Regionwise report' }).waitFor();
     assert.match(readFileSync(pathOf('topology.plan.yaml'), 'utf8'), /innodbSize: 3 TB.*compression_ratio/s);

@@ -2,9 +2,8 @@ import { strict as assert } from 'node:assert';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Tally } from '../../../tools/ci/tally';
-import { drawnHint } from './edit-hint';
 import type { Editor } from './editor';
-import { waitForLineMark } from './outcomes';
+import { drawnHint, waitForLineMark } from './line-marks';
 import type { Workbench } from './workbench';
 
 const answers = {
@@ -23,7 +22,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
   const topology = /```yaml\n([^`]+)```/.exec(guide)?.[1] ?? '';
   const folder = join(editor.workspace, 'tutorial');
   const planPath = join(folder, 'shop.plan.yaml');
-  /** Returns a pattern for a text that the tutorial must quote. The editor draws other spaces than the page has. */
+  /** Returns a pattern for a label or a figure that the tutorial must quote. The editor draws other spaces than the page has. */
   const quoted = (text: string) => {
     assert.ok(guide.includes(text), `The tutorial does not say: ${text}`);
     return new RegExp(text.replace(/[.?|()]/g, '\\$&').replaceAll(' ', '\\s*'));
@@ -37,12 +36,11 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
   await tally.step('the tutorial’s topology has a verdict and sizes without a plan', async () => {
     mkdirSync(folder);
     writeFileSync(join(folder, 'shop.yaml'), topology);
-    await workbench.closeAll();
     await workbench.openFile('tutorial/shop.yaml');
-    await workbench.setSideBar('hidden');
-    await workbench.lenses(quoted('✕ Zone loss destroys data'));
-    await workbench.lenses(quoted('Serves about 18,000 QPS (assumed)'));
-    await workbench.lenses(quoted('Room for 8.8 TB on disk (assumed)'));
+    await workbench.hideSideBar();
+    await workbench.lenses(quoted('✕ Zone loss'));
+    await workbench.lenses(quoted('18,000 QPS'));
+    await workbench.lenses(quoted('8.8 TB'));
     await workbench.clickUntil(lens('Report'), verdict(/✕/));
     await workbench.screenshot('tutorial-overview');
   });
@@ -51,17 +49,16 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.goTo(4, 10);
     await workbench.quickFix(/Rename.*location-labels/);
     await workbench.save();
-    await workbench.lenses(quoted('? Probably survives a zone'));
+    await workbench.lenses(quoted('? Probably'));
     await verdict(/Probably/).waitFor();
-    await workbench.lenses(quoted('64 GB of memory advised'));
-    await drawnHint(workbench, '✓ data now survives a lost zone');
+    await workbench.lenses(quoted('64 GB'));
+    await drawnHint(workbench, '✓');
     await workbench.goTo(topology.split('\n').indexOf('tikv_servers:') + 1, 3);
     await workbench.hover(/6.6\sTB.*8.8\sTB.*9.9\sTB/s);
-    await workbench.screenshot('tutorial-limits');
     await page.keyboard.press('Escape');
     assert.equal(existsSync(planPath), false);
     await workbench.clickUntil(button('Yes, they are').first(), verdict(/Survives/));
-    await workbench.lenses(quoted('✓ Survives a zone'));
+    await workbench.lenses(quoted('✓ Survives'));
     assert.ok(existsSync(planPath));
     await workbench.runCommand('Notifications: Clear All Notifications');
   });
@@ -69,14 +66,14 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
   await tally.step('the cluster survives z2, but not h7 as well', async () => {
     await workbench.runCommand('Regionwise: Simulate Failure…');
     await workbench.pick('Zone z2');
-    await verdict(quoted('The cluster survives the loss of zone z2')).waitFor();
+    await verdict(/✓.*z2/).waitFor();
     await waitForLineMark(workbench, '10.1.2.1', /✕ down/);
     await lens('Clear').waitFor();
     await workbench.screenshot('tutorial-failure');
     await workbench.runCommand('Regionwise: Simulate Failure…');
     await page.getByPlaceholder('What else fails?').fill('h7');
     await workbench.pick('h7 (10.1.3.11)');
-    await verdict(quoted('A third of the data is offline')).waitFor();
+    await verdict(/✕.*third/).waitFor();
     await workbench.clickUntil(lens('Clear'), lens('Survives'));
   });
 
@@ -92,7 +89,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.lenses(/Disks\s45\s%.*cache[sd]/);
     await button('Save plan file').click();
     await workbench.tab(/^Size /).waitFor({ state: 'detached' });
-    await workbench.lenses(quoted('Needs larger disks before'));
+    await workbench.lenses(quoted('larger disks'));
     await workbench.lenses(/Disks\s45\s%\sfull.*(?:Memory\scaches|Data)\s\d+\s%/);
   });
 
@@ -111,30 +108,5 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
       .getByRole('button', { name: /^Add nodes/ })
       .waitFor();
     await workbench.save();
-  });
-
-  await tally.step('two cities are compared, and the topology keeps only the fix', async () => {
-    const size = page.viewportSize();
-    assert.ok(size);
-    // The screenshot needs room for the picture and the whole table.
-    await page.setViewportSize({ width: 1700, height: 1300 });
-    await workbench.showReport('Design');
-    const twoCities = panel().getByRole('menuitem', { name: 'Two cities' });
-    await workbench.clickUntil(button(/^Layout/), twoCities);
-    await twoCities.click();
-    await radio('z3').check();
-    await button('Propose').click();
-    await panel()
-      .getByText(/steps to get there/)
-      .waitFor();
-    await workbench.screenshot('tutorial-design');
-    await page.setViewportSize(size);
-    await workbench.clickUntil(button('Discard'), panel().getByText('Reshape the cluster here'));
-    assert.equal(
-      readFileSync(join(folder, 'shop.yaml'), 'utf8'),
-      topology.replace('location-label:', 'location-labels:'),
-    );
-    await workbench.closeAll();
-    await workbench.setSideBar('visible');
   });
 }

@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { patienceMs } from '../../../tools/ci/chromium';
@@ -57,11 +58,13 @@ export class Workbench {
     await this.page.locator(ready).first().waitFor();
   }
 
-  /** Opens a file by the end of its path, which must be Quick Open's first match. Retries, as the file may be brand new. */
-  async openFile(path: string): Promise<void> {
-    const [name = path, folder = ''] = path.split('/').reverse();
-    const rows = this.page.locator('.quick-input-list .monaco-list-row.focused', { hasText: name });
-    const row = rows.filter({ hasText: folder }).first();
+  /** Opens a file, whose path may be relative to the open folder. Quick Open's cached list lacks new files, so it gets the whole path. */
+  async openFile(name: string): Promise<void> {
+    const path = resolve(new URL(this.page.url()).searchParams.get('folder') ?? '/', name);
+    const [file = name, folder = ''] = name.split('/').reverse();
+    // Until the list is filtered, its first row is a recent file, which may have the same name.
+    const rows = this.page.locator('.quick-input-list .monaco-list-row.focused', { hasText: file });
+    const row = rows.filter({ hasText: folder });
     // Many files have the same name, so the tab does not tell whether the right one is open.
     const text = this.page.locator(`.editor-group-container.active .monaco-editor[data-uri$="${path}"]`);
     await this.untilDone(`quick open does not find ${path}`, async (timeout) => {
@@ -136,18 +139,9 @@ export class Workbench {
     return offered.filter((title) => title.includes(filter));
   }
 
-  /** Ends the simulations, if there are any. The palette offers that only during one. */
-  async clearSimulations(): Promise<void> {
-    const offered = await this.offeredCommands('Simulat');
-    if (offered.join().includes('Clear Simulation')) await this.runCommand('Regionwise: Clear Simulation');
-  }
-
   /** Picks an entry of the list that a command shows. */
-  async pick(words: string, beforeClick?: () => Promise<void>): Promise<void> {
-    const row = this.page.locator('.quick-input-list .monaco-list-row', { hasText: words }).first();
-    await row.waitFor();
-    await beforeClick?.();
-    await row.click();
+  async pick(words: string): Promise<void> {
+    await this.page.locator('.quick-input-list .monaco-list-row', { hasText: words }).first().click();
   }
 
   /** Moves the cursor to a line and a column, both counted from 1. */
@@ -360,12 +354,33 @@ export class Workbench {
     await notice.getByRole('button', { name: 'Undo' }).first().click();
   }
 
-  /** Shows or hides the side bar, whatever the walk before has left. */
-  async setSideBar(state: 'visible' | 'hidden'): Promise<void> {
-    const sideBar = this.page.locator('.part.sidebar');
-    if ((await sideBar.isVisible()) === (state === 'visible')) return;
+  /** Hides the side bar, which gives a file and its report more room. */
+  async hideSideBar(): Promise<void> {
     await this.runCommand('View: Toggle Primary Side Bar Visibility');
-    await sideBar.waitFor({ state });
+    await this.page.locator('.part.sidebar').waitFor({ state: 'hidden' });
+  }
+
+  /** Trusts the open folder, unless it is trusted already, and closes all editors. */
+  async trust(): Promise<void> {
+    const restricted = this.page.locator('.statusbar-item', { hasText: 'Restricted Mode' });
+    if ((await restricted.count()) > 0) {
+      await this.runCommand('Workspaces: Manage Workspace Trust');
+      await this.clickUntil(
+        this.page.locator('.workspace-trust-editor .monaco-button', { hasText: /^Trust/ }).first(),
+        this.page.locator('.workspace-trust-editor.trusted'),
+      );
+      await restricted.waitFor({ state: 'detached' });
+    }
+    await this.closeAll();
+  }
+
+  /** Saves all files, ends the simulations, and shows what a new window shows. */
+  async reset(): Promise<void> {
+    await this.untilDone('the window is not reset', async (timeout) => {
+      await this.page.keyboard.press('Control+Alt+F10');
+      await this.page.locator('.tab').first().waitFor({ state: 'detached', timeout });
+      await this.page.locator('.explorer-viewlet:focus-within').waitFor({ timeout });
+    });
   }
 
   async closePanel(): Promise<void> {

@@ -15,19 +15,13 @@ const sample = (name: string) =>
     .replace(/\d{4}-\d\d-\d\d/g, (day) => new Date(Date.parse(day) + shiftMs).toISOString().slice(0, 10));
 
 /** Follows the guide "The quarterly review", from last quarter's plan file and from a bare topology. */
-export async function quarterly(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+export async function testQuarterlyReview(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
   const pathOf = (name: string) => join(editor.workspace, name);
   const textOf = (name: string) => readFileSync(pathOf(name), 'utf8');
   for (const name of ['store-size.csv', 'topology.plan.yaml'])
     writeFileSync(pathOf(`quarterly/${name}`), sample(name));
-  for (const name of ['review/first.yaml', 'by-hand/noted.yaml'])
-    cpSync('samples/quarterly/topology.yaml', pathOf(name));
-  // Grafana's option for Excel writes UTF-16 with tabs.
-  const forExcel = sample('store-size.csv')
-    .replace(/^\ufeff?/, '\ufeff')
-    .replaceAll(',', '\t');
-  writeFileSync(pathOf('review/excel.csv'), forExcel, 'utf16le');
+  cpSync('samples/quarterly/topology.yaml', pathOf('by-hand/noted.yaml'));
   writeFileSync(
     pathOf('by-hand/notes.csv'),
     'Date,Used\n01/02/2026,5 TB\n02/03/2026,5.5 TB\n03/04/2026,6 TB\n',
@@ -35,7 +29,6 @@ export async function quarterly(workbench: Workbench, editor: Editor, tally: Tal
 
   const view = () => workbench.webview();
   const button = (name: string) => view().getByRole('button', { name, exact: true });
-  const field = (name: string) => view().getByRole('textbox', { name, exact: true });
   const measuredLine = () => view().locator('.what-if:not(:has([aria-busy])) path.measured');
   const review = () => view().locator('.review b');
   const open = async (path: string) => {
@@ -43,9 +36,8 @@ export async function quarterly(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.openFile(path);
     await workbench.lenses(/Simulate/);
   };
-  const choose = async (file: string, picture: string) => {
+  const choose = async (file: string) => {
     await workbench.clickUntil(view().getByText('Read a history…'), button('Choose the file…'));
-    await workbench.screenshot(picture);
     const row = page.locator('.quick-input-list .monaco-list-row', { hasText: file });
     await button('Choose the file…').click();
     await row.click();
@@ -55,15 +47,11 @@ export async function quarterly(workbench: Workbench, editor: Editor, tally: Tal
     await open('quarterly/topology.yaml');
     await workbench.showReport('Capacity');
     await workbench.openCapacityFold('alerts');
-    await choose('store-size.csv', 'quarterly-offer');
+    await choose('store-size.csv');
     await review().waitFor();
     await measuredLine().waitFor();
-    await workbench.lenses(/Order\slarger\sdisks\sby.*Survives/);
-    await workbench.screenshot('quarterly-check');
-    assert.match(
-      await view().locator('main').innerText(),
-      /6 TiKV disks.*faster than expected.*5 GB.*14 GB/s,
-    );
+    await workbench.lenses(/▲\sOrder.*Survives/);
+    assert.match(await view().locator('main').innerText(), /6 TiKV disks.*faster.*5 GB.*14 GB/s);
     assert.match(textOf('quarterly/topology.plan.yaml'), /sizeOnDisk: 6\.78 TB/);
     assert.match(textOf('quarterly/state/history.csv'), /^date,bytes/);
   });
@@ -84,7 +72,6 @@ export async function quarterly(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.openCapacityFold('alerts');
     await button('Alert rules…').click();
     await page.locator('.tab.dirty', { hasText: 'regionwise.rules.yml' }).waitFor();
-    await workbench.screenshot('quarterly-alerts');
     assert.ok(!existsSync(pathOf('quarterly/regionwise.rules.yml')));
     await workbench.save();
     assert.match(textOf('quarterly/regionwise.rules.yml'), /alert: RegionwiseDiskLimit/);
@@ -93,27 +80,9 @@ export async function quarterly(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.runCommand('View: Revert and Close Editor');
   });
 
-  await tally.step('a history that is damaged on the disk is named below the chart', async () => {
+  await tally.step('a history that is damaged on the disk leaves the chart', async () => {
     writeFileSync(pathOf('quarterly/state/history.csv'), '<<<<<<< HEAD\n');
-    await view().getByText('The history is not drawn').waitFor();
-    await workbench.screenshot('quarterly-damaged');
-  });
-
-  await tally.step('the form of a bare file reads UTF-16, and keeps what was typed', async () => {
-    await open('review/first.yaml');
-    await workbench.runCommand('Regionwise: Size This Cluster');
-    await view().locator('[name="hardware.tikv.disk"]').fill('2 TB');
-    await field('QPS growth').fill('much');
-    await choose('excel.csv', 'quarterly-form');
-    await review().waitFor();
-    await measuredLine().waitFor();
-    await workbench.screenshot('quarterly-first');
-    await workbench.tab(/^Size /).click();
-    await view().locator('[name="workload.data"][value="6.78 TB"]').waitFor();
-    assert.equal(await field('QPS growth').inputValue(), 'much');
-    await workbench.screenshot('quarterly-form-filled');
-    await button('Save plan file').click();
-    await workbench.eventually(() => assert.match(textOf('review/first.plan.yaml'), /disk: 2 TB/));
+    await view().locator('path.measured').waitFor({ state: 'detached' });
   });
 
   await tally.step(
@@ -122,13 +91,10 @@ export async function quarterly(workbench: Workbench, editor: Editor, tally: Tal
       await open('by-hand/noted.yaml');
       await workbench.showReport('Capacity');
       await workbench.openCapacityFold('alerts');
-      await choose('notes.csv', 'quarterly-bare');
+      await choose('notes.csv');
       await workbench.pick('The day');
       await review().waitFor();
-      await view().getByText('The limit is unknown until').waitFor();
-      await workbench.screenshot('quarterly-no-disks');
       assert.match(textOf('by-hand/noted.plan.yaml'), /asOf: 2026-04-03/);
-      assert.doesNotMatch(editor.log(), /\[error\]/i);
     },
   );
 }

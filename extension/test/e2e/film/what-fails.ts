@@ -1,10 +1,9 @@
-import { cpSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator } from 'playwright-core';
 import type { Tally } from '../../../../tools/ci/tally';
-import { drawnHint } from '../edit-hint';
 import type { Editor } from '../editor';
-import { waitForLineMark } from '../outcomes';
+import { drawnHint, waitForLineMark } from '../line-marks';
 import type { Workbench } from '../workbench';
 import { animatedPng, type Frame } from './animated-png';
 
@@ -27,16 +26,15 @@ const style = `.statusbar-item:is([id*=workspaceTrust], [id*=Ports], [id*=keyboa
  * must follow the steps. The walk also records the animation of the README.
  */
 export async function whatFails(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
-  const folder = join(editor.workspace, 'shop');
-  cpSync('samples/one-letter', folder, { recursive: true });
+  cpSync('samples/one-letter', join(editor.workspace, 'shop'), { recursive: true });
   const { page } = workbench;
   const report = workbench.webview();
-  const headline = (words: string) =>
+  const headline = (words: string | RegExp) =>
     report.locator('main:not([data-stale]) .panel.open .verdict', { hasText: words });
   const [lost, survivor] = ['10.1.1.11', '10.1.2.11'];
 
   // The style of a screenshot would also go into the report, whose policy refuses it.
-  await page.addStyleTag({ content: style });
+  const styleTag = await page.addStyleTag({ content: style });
   const frames: Frame[] = [];
   const record = async (ms: number) => {
     const path = `out/screenshots/what-fails-${frames.length}.png`;
@@ -71,14 +69,13 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
   };
 
   await tally.step('a misspelt location-label shows the failure that takes data offline', async () => {
-    await workbench.closeAll();
     await workbench.openFile('shop/topology.yaml');
-    await workbench.setSideBar('hidden');
+    await workbench.hideSideBar();
     await workbench.runCommand('Regionwise: Show Report');
-    await headline('Losing one zone').waitFor();
-    await workbench.lenses(/destroys\sdata/);
+    await headline(/✕/).waitFor();
+    await workbench.lenses(/^✕/);
     await waitForLineMark(workbench, '# regionwise', /^✕ /);
-    await choose('Show what fails', headline('22.6 % of the data is offline'));
+    await choose('Show what fails', headline(/22\.6 %.*offline/));
     // A busy editor has kept its old lenses here. It asks for new ones whenever its text gets the focus back.
     await workbench.repeatUntil(
       () => workbench.goTo(11, 6),
@@ -86,14 +83,14 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
     );
     await page.locator('.notification-toast').waitFor({ state: 'hidden' });
     await showStep('Before', /^$/, /^$/, 1500);
-    await showStep('New leaders', /✕ down · data offline/, /leaders/, 4000);
+    await showStep('New leaders', /^✕ down.*offline/, /leaders/, 4000);
   });
 
   await tally.step(
     'after the fix, the same failure is survived, and the marks follow its steps',
     async () => {
       await choose('Rename', page.locator('.view-line', { hasText: 'location-labels' }));
-      await headline('The cluster survives the loss of zone z1').waitFor();
+      await headline(/✓.*z1/).waitFor();
       await drawnHint(workbench, 'survives');
       await workbench.lenses(/✓\sz1\sis\sdown/);
       await showStep('z1 fails', /^✕ down$/, /^$/, 2500);
@@ -110,7 +107,7 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
     // The last step leads back to the first.
     await lens(/later\s▶/).click();
     await report.locator('.course [aria-current=true]', { hasText: 'Before' }).waitFor();
-    await workbench.lenses(/9\sof\s9\sTiKV\sare\sup/);
+    await workbench.lenses(/9\sof\s9\sTiKV/);
     await lens(/Before\s▶/).click();
     await report.locator('.course [aria-current=true]', { hasText: 'z1 fails' }).waitFor();
     await waitForLineMark(workbench, lost, /^✕ down$/);
@@ -120,10 +117,7 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
     await showStep('Before', /^$/, /^$/);
     await workbench.tab(/report · topology\.yaml/).click({ button: 'middle' });
     await waitForLineMark(workbench, survivor, /disk/);
-    await workbench.save();
-    await workbench.clearSimulations();
-    await workbench.closeAll();
-    await workbench.setSideBar('visible');
-    rmSync(folder, { recursive: true });
   });
+
+  await styleTag.evaluate((tag) => tag.parentNode?.removeChild(tag));
 }

@@ -8,7 +8,7 @@ import { emptyFolder, openEmptyFolder } from '../empty-folder';
 import type { Workbench } from '../workbench';
 
 /** Tests the page of all clusters, in a folder with a sound, a faulty and a broken cluster. */
-export async function allClusters(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+export async function testAllClusters(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const pathOf = (path: string) => join(emptyFolder(editor), path);
   // The notice stays until the last row has come.
   const settled = () => workbench.webview().locator('main:not([data-stale], :has(> .notice > *)) #clusters');
@@ -47,7 +47,7 @@ export async function allClusters(workbench: Workbench, editor: Editor, tally: T
           write('one-letter', faultyText.replace('location-label:', 'location-labels:'));
           await workbench.tab('All clusters').click();
         },
-        row(/^one-letter\? probably any zone/),
+        row(/^one-letter\?/),
       );
     },
   );
@@ -61,22 +61,16 @@ export async function allClusters(workbench: Workbench, editor: Editor, tally: T
     // The file watcher may miss a file that is written right after its folder was made.
     await workbench.repeatUntil(
       async () => write('misspelt', faultyText.replaceAll('_servers', '_server')),
-      settled().getByText('All 5 clusters need attention'),
+      settled()
+        .getByText(/\b5 clusters/)
+        .first(),
     );
     for (const name of ['misspelt', 'three-zones', 'one-letter'])
       await row(new RegExp(`^${name}✕`)).waitFor();
-    // An earlier walk may have left the side bar open.
-    const icon = workbench.page
-      .locator('.activitybar')
-      .getByRole('tab', { name: 'Regionwise', selected: false });
-    await workbench.repeatUntil(
-      async () => {
-        if (await icon.isVisible()) await icon.click();
-      },
-      sideBarRow(/^three-zones\s*The files cannot be used/),
+    await workbench.clickUntil(
+      workbench.page.locator('.activitybar').getByRole('tab', { name: 'Regionwise', selected: false }),
+      sideBarRow(/^three-zones.*cannot/),
     );
     await sideBarRow(/./).locator('.codicon-close').nth(4).waitFor();
-    await workbench.screenshot('all-clusters-broken');
-    await workbench.closeAll();
   });
 }

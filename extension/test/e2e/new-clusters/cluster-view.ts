@@ -1,12 +1,12 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Tally } from '../../../tools/ci/tally';
-import type { Editor } from './editor';
-import { emptyFolder } from './empty-folder';
-import type { Workbench } from './workbench';
+import type { Tally } from '../../../../tools/ci/tally';
+import type { Editor } from '../editor';
+import { emptyFolder } from '../empty-folder';
+import type { Workbench } from '../workbench';
 
 /** Tests the side bar, in the workspace of the imported cluster. One of that cluster's three stores is down. */
-export async function clusterView(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+export async function testClusterView(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
   const row = (words: RegExp) => page.locator('.sidebar .monaco-list-row', { hasText: words }).first();
 
@@ -26,7 +26,7 @@ export async function clusterView(workbench: Workbench, editor: Editor, tally: T
       );
       await row(/^shop\s*\w.* · v8\.5\.0/).waitFor();
       const machine = row(/^10\.8\.3\.1/);
-      await row(/^10\.8\.2\.2\s*do not take down/).waitFor();
+      await row(/^10\.8\.2\.2\s*do not/).waitFor();
       await workbench.repeatUntil(
         async () => {
           await machine.hover();

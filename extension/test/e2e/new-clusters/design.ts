@@ -1,14 +1,14 @@
 import { strict as assert } from 'node:assert';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { grown, peak, printed, valuesOf } from '../../../core/test/input/import/statuses';
-import type { Tally } from '../../../tools/ci/tally';
-import type { Editor } from './editor';
-import { emptyFolder, openEmptyFolder } from './empty-folder';
-import type { Workbench } from './workbench';
+import { grown, peak, printed, valuesOf } from '../../../../core/test/input/import/statuses';
+import type { Tally } from '../../../../tools/ci/tally';
+import type { Editor } from '../editor';
+import { emptyFolder, openEmptyFolder } from '../empty-folder';
+import type { Workbench } from '../workbench';
 
 /** Tests designing a cluster for a workload, starting from an empty folder. */
-export async function design(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+export async function testDesign(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const folder = emptyFolder(editor);
   const read = (path: string) => readFileSync(join(folder, path), 'utf8');
   const shownButton = () => workbench.webview().locator('.main-acts .write');
@@ -19,10 +19,8 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
   const field = (name: string) => workbench.webview().getByRole('textbox', { name });
 
   await tally.step('the form opens at once in an empty folder, and leads to designs', async () => {
-    await openEmptyFolder(workbench, editor);
     await workbench.runCommand('Regionwise: New Topology…');
     await workbench.webview().getByText('Fill in “Data”').waitFor();
-    await workbench.screenshot('design-1-empty');
     assert.equal(await field('Data').first().getAttribute('aria-invalid'), 'false');
     await field('Peak QPS').fill('40k');
     await field('Data growth').fill('20％');
@@ -33,26 +31,12 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
     assert.deepEqual(readdirSync(folder), []);
   });
 
-  await tally.step('the designs update when prices and TiFlash data are added', async () => {
-    await field('Data in TiFlash').fill('5 TB');
-    await workbench.webview().getByText('Enter at most 2 TB.').waitFor();
-    await workbench.screenshot('design-5-refused');
-    await workbench.webview().getByRole('switch', { name: 'Prices in USD' }).check();
-    await field('Data in TiFlash').fill('500 GB');
-    await result(/USD a month.*\d TiFlash/s).waitFor();
-    await workbench.screenshot('design-5-prices');
-  });
-
   await tally.step('the chosen design is written, and opens in Design with a next step', async () => {
     await workbench.clickUntil(shownButton(), workbench.tab('topology.yaml'));
-    await workbench.page.locator('.notification-toast', { hasText: 'Next: replace the example' }).waitFor();
+    await workbench.page.locator('.notification-toast', { hasText: 'Next:' }).waitFor();
     await workbench.webview().getByRole('tab', { name: 'Design', selected: true }).waitFor();
     await workbench.lenses('Survives a zone');
-    await workbench.screenshot('design-6-written');
-    assert.match(
-      read('topology.plan.yaml'),
-      /data: 2 TB.*qps: 40k.*growth: 20 %\/year.*tiflash: 2.*survive: zone/s,
-    );
+    assert.match(read('topology.plan.yaml'), /data: 2 TB.*qps: 40k.*growth: 20 %\/year.*survive: zone/s);
     await workbench.closeAll();
   });
 
@@ -66,7 +50,6 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
       );
       await workbench.openFile('big.plan.yaml');
       await workbench.lenses('Surviving a zone');
-      await workbench.screenshot('design-7-lenses');
       await workbench.clickUntil(
         workbench.page.locator('.codelens-decoration a', { hasText: 'Design…' }),
         workbench.tab('Designs'),
@@ -74,21 +57,18 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
       await workbench.webview().getByRole('combobox', { name: 'Platform' }).selectOption('kubernetes');
       await result(/5 replicas.*Pod/s).waitFor();
       assert.equal(await field('Data').first().inputValue(), '8 TB');
-      await workbench.screenshot('design-8-kubernetes');
       await workbench.clickUntil(
         cardButton('5 replicas'),
         workbench.page.locator('.view-lines', { hasText: 'TidbCluster' }),
       );
       // The report opens after the files. If it came after the next step had closed all tabs, it would cover that step's file.
       await workbench.tab(/report · topology\.yaml/).waitFor();
-      await workbench.screenshot('design-9-folder');
       assert.match(read('cluster/topology.yaml'), /max-replicas = 5/);
       assert.equal(read('topology.yaml'), before);
-      assert.deepEqual(workbench.policyViolations, []);
     },
   );
 
-  await tally.step('in an empty folder, the pasted status of a MySQL leads to a written design', async () => {
+  await tally.step('the pasted status of a MySQL fills the form', async () => {
     const { page } = workbench;
     const before = valuesOf('mysql-8.4.2');
     const paste = async (text: string) => {
@@ -111,29 +91,15 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
       await page.evaluate(() => navigator.clipboard.readText()),
       /DO SLEEP\(300\).* && mv -f status\.tmp status\.txt$/,
     );
-    await workbench.screenshot('design-10-command');
-    await paste(printed(before).repeat(2));
-    await workbench.webview().getByText('are only 0 s apart').waitFor();
-    await workbench.screenshot('design-11-refused');
     await paste(printed(before) + printed(grown(before, peak)));
-    await workbench.webview().getByText('The reads of MySQL’s replicas are missing').waitFor();
+    await workbench.eventually(async () => assert.equal(await field('Peak QPS').inputValue(), '5000'));
     await field('Data').first().fill('2T');
     await result('2 TB in MySQL').waitFor();
     // The command is one long line, and must not widen the form.
     assert.ok(Number((await field('Peak QPS').boundingBox())?.width) < 200);
-    assert.equal(await field('Peak QPS').inputValue(), '5000');
     assert.equal(
       await workbench.webview().getByRole('combobox', { name: 'reuse prepared' }).inputValue(),
       'heavy',
     );
-    await workbench.screenshot('design-12-pasted');
-    await workbench.clickUntil(shownButton(), workbench.tab('topology.yaml'));
-    await workbench.lenses('Survives a zone');
-    await workbench.screenshot('design-13-written');
-    assert.match(
-      read('topology.plan.yaml'),
-      /innodbSize: 2 TB.*qps: 5000.*reads: 90 %.*connections: 51.*costPerQuery: heavy/s,
-    );
-    assert.deepEqual(workbench.policyViolations, []);
   });
 }

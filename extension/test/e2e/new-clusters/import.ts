@@ -1,14 +1,14 @@
 import { strict as assert } from 'node:assert';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { display, stores } from '../../../server/test/pasted';
-import type { Tally } from '../../../tools/ci/tally';
-import type { Editor } from './editor';
-import { emptyFolder, openEmptyFolder } from './empty-folder';
-import type { Workbench } from './workbench';
+import { display, stores } from '../../../../server/test/pasted';
+import type { Tally } from '../../../../tools/ci/tally';
+import type { Editor } from '../editor';
+import { emptyFolder } from '../empty-folder';
+import type { Workbench } from '../workbench';
 
-/** Tests importing the copied output of `tiup cluster display`. */
-export async function importClipboard(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+/** Tests importing the copied output of `tiup cluster display` into the empty folder. */
+export async function testImport(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
   const folder = emptyFolder(editor);
   const read = (path: string) => readFileSync(join(folder, path), 'utf8');
@@ -18,14 +18,12 @@ export async function importClipboard(workbench: Workbench, editor: Editor, tall
     workbench.webview().getByRole('listitem').filter({ hasText: command });
 
   await tally.step('the clipboard is imported and opened, and overwrites nothing', async () => {
-    await openEmptyFolder(workbench, editor);
     writeFileSync(join(folder, 'topology.yaml'), '# mine\n');
     await copy(display.replace(/(10\.8\.2\.1:.*)Up {2}/, '$1Down'));
     await workbench.runCommand('Regionwise: Import from Clipboard');
     await workbench.tab('topology.yaml').waitFor();
     await listItemWith('2379 store').waitFor();
     await workbench.webview().getByText('shop/topology.yaml').first().waitFor();
-    await workbench.screenshot('import-written');
     assert.match(read('shop/topology.yaml'), /^tikv_servers:.*10\.8\.2\.3/ms);
     assert.equal(read('topology.yaml'), '# mine\n');
   });
@@ -49,7 +47,6 @@ export async function importClipboard(workbench: Workbench, editor: Editor, tall
         listItemWith('2379 store').getByRole('button', { name: 'Paste' }),
         workbench.webview().getByText('Added to:'),
       );
-      await workbench.screenshot('import-added');
       assert.equal(await listItemWith('2379 store').count(), 0);
       assert.match(read('shop/topology.yaml'), /^# Rack 4 is new\..*^pd_servers:/ms);
       assert.doesNotMatch(read('shop/topology.yaml'), /store-labels/);
@@ -73,7 +70,6 @@ export async function importClipboard(workbench: Workbench, editor: Editor, tall
       await workbench.openFile('shop/topology.yaml');
       await workbench.runCommand('Regionwise: Show Report');
       await workbench.webview().locator('.store[data-state=failed][title*="10.8.2.1"]').first().waitFor();
-      await workbench.screenshot('import-report');
     },
   );
 }

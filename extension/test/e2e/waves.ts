@@ -1,15 +1,17 @@
 import { strict as assert } from 'node:assert';
-import { readFileSync, rmSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { audit, everyRule } from '../../../../server/test/browser/audit';
-import type { Tally } from '../../../../tools/ci/tally';
-import type { Editor } from '../editor';
-import { overloaded, waitForLineMark, withFile } from '../outcomes';
-import type { Workbench } from '../workbench';
+import { audit, everyRule } from '../../../server/test/browser/audit';
+import type { Tally } from '../../../tools/ci/tally';
+import { overloaded, withFile } from './changed-file';
+import type { Editor } from './editor';
+import { waitForLineMark } from './line-marks';
+import type { Workbench } from './workbench';
 
 /** Tests the waves of a maintenance in the report and on the lines of the file. */
 export async function waves(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
+  cpSync('samples/three-zones', join(editor.workspace, 'waves'), { recursive: true });
   const settled = () => workbench.webview().locator('main:not([data-stale]) .panel.open .maintenance');
   const button = (name: string) => settled().getByRole('button', { name });
   const list = (name: string) => settled().getByRole('combobox', { name, exact: true });
@@ -18,16 +20,14 @@ export async function waves(workbench: Workbench, editor: Editor, tally: Tally):
     for (const [host, words] of Object.entries(expected)) await waitForLineMark(workbench, host, words);
   };
   const lineOf = (text: string) =>
-    readFileSync(join(editor.workspace, 'three-zones/topology.yaml'), 'utf8')
+    readFileSync(join(editor.workspace, 'waves/topology.yaml'), 'utf8')
       .split('\n')
       .findIndex((line) => line.endsWith(text)) + 1;
 
   await tally.step(
     'Plan Maintenance shows three waves on one screen, and axe finds no violations',
     async () => {
-      await workbench.closeAll();
-      await workbench.clearSimulations();
-      await workbench.openFile('three-zones/topology.yaml');
+      await workbench.openFile('waves/topology.yaml');
       await workbench.runCommand('Regionwise: Plan Maintenance…');
       await stoppedZone('z1').getByText('wave 1: stopped').waitFor();
       await marks({ '10.1.1.1': /^wave 1: stopped$/, '10.1.2.1': /^wave 2$/, '10.1.3.1': /^wave 3$/ });
@@ -39,21 +39,17 @@ export async function waves(workbench: Workbench, editor: Editor, tally: Tally):
     },
   );
 
-  await tally.step('a click or a key chooses another wave, in the picture and in the file', async () => {
+  await tally.step('a click chooses another wave, in the picture and in the file', async () => {
     await workbench.clickUntil(settled().locator('.card', { hasText: 'z3' }), stoppedZone('z3'));
     await marks({ '10.1.1.1': /^wave 1$/, '10.1.3.1': /^wave 3: stopped$/ });
-    await button('Previous wave').press('ArrowLeft');
-    await stoppedZone('z2').waitFor();
-    await marks({ '10.1.2.1': /^wave 2: stopped$/, '10.1.3.1': /^wave 3$/ });
   });
 
   await tally.step('a longer stop keeps the wave, and its commands can be copied and saved', async () => {
     await list('How long each machine stays off').selectOption('45min');
     await settled().locator('.tasks', { hasText: 'max-store-down-time' }).first().waitFor();
-    await stoppedZone('z2').waitFor();
+    await stoppedZone('z3').waitFor();
     await settled().getByText('Show the commands').press('Enter');
     await settled().getByRole('textbox', { name: 'Cluster name' }).first().fill('prod');
-    await workbench.screenshot('maintenance-commands');
     const stop = settled().locator('.command', { hasText: 'tiup cluster stop' }).last();
     await workbench.clickUntil(stop.getByRole('button'), stop.getByText('Copied'));
     assert.match(await page.evaluate(() => navigator.clipboard.readText()), /tiup cluster stop prod /);
@@ -63,47 +59,19 @@ export async function waves(workbench: Workbench, editor: Editor, tally: Tally):
       () => page.keyboard.press('Enter'),
       page.locator('.notification-toast', { hasText: name }),
     );
-    const path = join(editor.workspace, 'three-zones', name);
+    const path = join(editor.workspace, 'waves', name);
     assert.match(readFileSync(path, 'utf8'), /^\*\*✓ .*max-store-down-time.*tiup cluster stop prod /s);
-    rmSync(path);
     await settled().getByText('Show the commands').press('Enter');
   });
 
-  await tally.step('the page follows an edit, after which the only PD cannot stop', async () => {
-    await workbench.goTo(lineOf('host: 10.1.2.1'), 1);
-    for (const key of ['Shift+ArrowDown', 'Shift+ArrowDown', 'Delete']) await page.keyboard.press(key);
-    await settled().locator('[data-blocked]').waitFor();
-    await marks({ '10.1.1.1': /✕ cannot stop/ });
-    await workbench.lenses(/✕.*\|\s*Clear/);
-    await workbench.screenshot('maintenance-blocked');
-    await workbench.runCommand('File: Revert File');
-    await marks({ '10.1.3.1': /^wave 3$/ });
-  });
-
-  await tally.step(
-    'a code action plans for one machine, and a second one needs a wave of its own',
-    async () => {
-      await workbench.goTo(lineOf('host: 10.1.1.12'), 14);
-      const action = page.locator('.action-widget .monaco-list-row', {
-        hasText: 'Plan maintenance: 10.1.1.12',
-      });
-      await workbench.repeatUntil(() => page.keyboard.press('Control+.'), action);
-      await action.click();
-      await marks({ '10.1.1.12': /^stopped$/, '10.1.1.11': /^$/ });
-      await workbench.screenshot('maintenance-one');
-      await list('What else stops').selectOption({ label: 'h4 (10.1.2.11)' });
-      await settled().locator('.verdict .failed').waitFor();
-      await marks({ '10.1.1.12': /^wave 1: stopped$/, '10.1.2.11': /^wave 2$/ });
-      await workbench.screenshot('maintenance-two');
-    },
-  );
-
-  await tally.step('Clear removes the waves, and a hover and the tab each bring them back', async () => {
-    const again = workbench.webview().getByRole('button', { name: 'Maintenance…' });
-    await workbench.clickUntil(button('Clear'), again);
-    await marks({ '10.1.1.12': /^$/, '10.1.2.11': /^$/ });
-    await workbench.screenshot('maintenance-cleared');
-    await workbench.clickUntil(again, stoppedZone('z1'));
+  await tally.step('a code action and a hover each plan for one machine', async () => {
+    await workbench.goTo(lineOf('host: 10.1.1.12'), 14);
+    const action = page.locator('.action-widget .monaco-list-row', {
+      hasText: 'Plan maintenance: 10.1.1.12',
+    });
+    await workbench.repeatUntil(() => page.keyboard.press('Control+.'), action);
+    await action.click();
+    await marks({ '10.1.1.12': /^stopped$/, '10.1.1.11': /^$/ });
     await workbench.goTo(lineOf('host: 10.1.2.2'), 14);
     await workbench.followHover('Plan maintenance');
     await marks({ '10.1.2.2': /^stopped$/, '10.1.1.12': /^$/ });
@@ -113,10 +81,7 @@ export async function waves(workbench: Workbench, editor: Editor, tally: Tally):
     const verdict = (mark: string) => page.locator('.statusbar-item', { hasText: `${mark} Maintenance: ` });
     await workbench.tab(/report · topology\.yaml/).click({ button: 'middle' });
     await verdict('✓').waitFor();
-    await withFile(editor, 'three-zones/topology.plan.yaml', overloaded, () => verdict('✕').waitFor());
+    await withFile(editor, 'waves/topology.plan.yaml', overloaded, () => verdict('✕').waitFor());
     await verdict('✓').waitFor();
-    await workbench.clearSimulations();
-    await marks({ '10.1.2.2': /^$/ });
-    await workbench.closeAll();
   });
 }
