@@ -2,6 +2,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { check } from '#core/index';
+import { runs } from '../../../tools/mocha/runs';
 
 const zoneStyles = [
   'z1 z2 z3',
@@ -124,11 +125,20 @@ function isFound(layout: Layout, place: string, kind: string): boolean | undefin
 }
 
 describe('slips in label values', () => {
-  const drawn = fc.sample(layouts, { seed: 1, numRuns: 100, unbiased: true });
-  for (const place of ['zone', 'rack', 'plan', 'rule', 'policy', 'Kubernetes key']) {
+  const drawn = fc.sample(layouts, { seed: 1, ...runs(100, 15), unbiased: true });
+  const places = [
+    // a place, and the kind of slip that a landing plants there
+    ['zone', 'other subnet'],
+    ['rack', 'left out'],
+    ['plan', 'swapped'],
+    ['rule', 'separator'],
+    ['policy', 'doubled'],
+    ['Kubernetes key', 'left out'],
+  ] as const;
+  for (const [place, landingKind] of places) {
     const kinds = Object.keys(slips).filter((one) => one !== 'other subnet' || /zone|plan/.test(place));
     for (const kind of kinds)
-      it(`are found in 97 % of the files: ${place}, ${kind}`, () => {
+      it(`are found in 97 % of the files: ${place}, ${kind}${kind === landingKind ? '' : ' @all'}`, () => {
         const results = drawn.flatMap((layout) => isFound(layout, place, kind) ?? []);
         const found = results.filter(Boolean).length;
         assert.ok(found > 0 && found >= 0.97 * results.length, `${found} of ${results.length}`);

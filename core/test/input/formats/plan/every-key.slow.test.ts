@@ -1,10 +1,12 @@
 import { strict as assert } from 'node:assert';
 import { cached } from '#core/base/collections/maps';
-import { check } from '#core/check/check';
+import { render } from '#core/base/messages/message';
+import { analyse } from '#core/check/analyse';
 import { simulate } from '#core/commands/simulate';
 import { survive } from '#core/commands/survive';
 import { planKeys } from '#core/input/formats/plan/keys';
 import { stepsOf } from '#core/input/formats/schema/key-spec';
+import { someOf } from '../../../answers/some-of';
 import { size } from '../../../lazy-size/command';
 
 const store = (at: number) =>
@@ -83,8 +85,10 @@ function answers(keys: Readonly<Record<string, string>>, fail: string | undefine
     { path: 'a.plan.yaml', text: planWith(keys) },
   ];
   const options = { language: 'en' } as const;
-  const findings = check(files, options).files.flatMap((file) => file.findings);
-  const others = findings.filter(({ code }) => code !== 'plan/idle-key').map(({ message }) => message);
+  const findings = [...analyse(files, options).byFile.values()].flat();
+  const others = findings
+    .filter(({ code }) => code !== 'plan/idle-key')
+    .map(({ message }) => render(message, 'en'));
   const sized = () => {
     const answer = size(files, options);
     assert.ok(answer.ok);
@@ -147,10 +151,25 @@ function besides(path: string): Record<string, string> {
 
 const known = new Map<string, ReturnType<typeof answers>>();
 
+/** The first three have an effect, and the others are idle for different reasons. */
+const landingKeys = [
+  'workload.growth',
+  'objectives.headroom',
+  'network.zone',
+  'objectives.budget',
+  'observed.qps',
+  'prices.s3',
+];
+
+const keys = planKeys.flatMap(({ path, example }) => (example === undefined ? [] : { path, example }));
+
+// `every-fact.slow.test.ts` shows for each key that it moves its answers. This adds that an idle key moves none.
 describe('every key of a plan changes an answer, or is reported as having no effect', () => {
-  for (const { path, example } of planKeys) {
-    if (example === undefined) continue;
-    it(path, () => {
+  const some = someOf(keys, 20);
+  for (const { path, example } of keys.filter(
+    (key) => some.includes(key) || landingKeys.includes(key.path),
+  )) {
+    it(landingKeys.includes(path) ? path : `${path} @all`, () => {
       const others = { ...usual, ...besides(path) };
       const value = path.startsWith('workload.statements') ? '100 %' : (values[path] ?? example);
       const fail = failures[path];
