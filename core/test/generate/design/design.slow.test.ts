@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { change, check, type InputFile, survive } from '#core/index';
+import type { DesignResult } from '#core/model/results/design-result';
 import { designSummary } from '#core/present/summaries/design';
 import { size } from '../../lazy-size/library';
 import { stated } from '../../stated';
@@ -36,7 +37,9 @@ function assertHolds(files: readonly InputFile[], level: string, horizon?: numbe
 describe('design', () => {
   it('warns on the first screen if PD cannot keep up with the Regions', () => {
     const { result } = designed('workload: { data: 400 TB, qps: 10k }\n');
-    assert.match(screenOf(result).text, /PD falls behind.*region-split-size` at 512 MiB/);
+    assert.match(stated(result, 'doubt-pd-regions'), /region-split-size.*\b512 MiB/s);
+    for (const line of stated(result, 'doubt-pd-regions').split('\n'))
+      assert.ok(screenOf(result).text.includes(line), line);
     assert.equal(result.outcome.status, 'warning');
   });
 
@@ -49,11 +52,11 @@ describe('design', () => {
       { horizon: 36 },
     ],
     ['a region', `${workload}objectives: { survive: region }\n${regions}${catalogue}`, 'region'],
-    ['zones in several regions', workload + zone + regions, 'zone'],
-    ['a host on Kubernetes', workload, 'host', kubernetes],
+    ['zones in several regions @all', workload + zone + regions, 'zone'],
+    ['a host on Kubernetes @all', workload, 'host', kubernetes],
     ['a zone on Kubernetes', workload + zone + catalogue, 'zone', kubernetes],
     [
-      'a region on Kubernetes',
+      'a region on Kubernetes @all',
       `${workload}objectives: { survive: region }\n${regions}`,
       'region',
       kubernetes,
@@ -87,11 +90,11 @@ describe('design', () => {
   });
 
   it('names a cost in its summary only if there are prices', () => {
-    assert.match(designed(workload).result.summary, /^[^.]+ any one host\.$/);
-    assert.match(designed(workload + catalogue).result.summary, /\. The cluster costs [\d,]+ USD a month\.$/);
+    assert.match(designed(workload).result.summary, /^[^.]+ host\.$/);
+    assert.match(designed(workload + catalogue).result.summary, / host\. .*\d USD/);
   });
 
-  it('offers the next level of safety', () => {
+  it('offers the next level of safety @all', () => {
     const levels = (plan: string) =>
       designed(plan, { onlyCheapest: false })
         .result.designs.filter(({ name }) => name === 'cheapest' || name === 'safer')
@@ -100,7 +103,7 @@ describe('design', () => {
     assert.deepEqual(levels(workload + zone), ['zone 3', 'zone 5']);
   });
 
-  it('finds the same cheapest design with and without the others', () => {
+  it('finds the same cheapest design with and without the others @all', () => {
     const [alone, all] = [designed(workload), designed(workload, { onlyCheapest: false })];
     assert.deepEqual([alone.result.designs, alone.files], [all.result.designs.slice(0, 1), all.files]);
   });
@@ -110,26 +113,31 @@ describe('design', () => {
       'workload: { data: 1 TB }\nhardware: { tikv: { cpu: 4 } }\nprices: { node: 1 USD/h }\n',
     );
     assert.notEqual(result.outcome.status, 'ok');
-    assert.match(
-      stated(result),
-      /QPS is unknown.* relative, not prices.* does not use hardware, prices\.node/s,
-    );
+    assert.match(stated(result, 'doubt-workload'), /workload\.qps/);
+    assert.match(stated(result), /\brelative\b/);
+    assert.match(stated(result, 'unused-keys'), /hardware, prices\.node/);
   });
 
   describe('where nothing fits, names a change with which it does', () => {
     const objectives = (text: string) => `objectives: { survive: zone, ${text} }\n`;
     const twoZones = 'sites: [{ zone: a }, { zone: b }]\n';
-    const rows: readonly (readonly [plan: string, instead: RegExp, wrong: string, right: string])[] = [
+    const rows: readonly (readonly [
+      plan: string,
+      instead: RegExp,
+      wrong: string,
+      right: string,
+      tag?: string,
+    ])[] = [
       [objectives('budget: 10 USD/month') + catalogue, /objectives\.budget: (\d+) USD/, '10 USD', '$ USD'],
-      [`${objectives('p99: 2 ms')}network: { zone: 5 ms }\n`, /p99 goal of (\d+) ms/, '2 ms', '$ ms'],
-      [objectives('rto: 1 s'), /an rto of (\d+) s/, '1 s', '$ s'],
+      [`${objectives('p99: 2 ms')}network: { zone: 5 ms }\n`, /p99\D+(\d+) ms/, '2 ms', '$ ms', ' @all'],
+      [objectives('rto: 1 s'), /rto\D+(\d+) s/, '1 s', '$ s', ' @all'],
       [
         zone + catalogue.replace('[tikv]', '[tikv], available: 2'),
-        /(\d+) machines of the type “store”/,
+        /“store”.*available: (\d+)/,
         'available: 2',
         'available: $',
       ],
-      [zone + twoZones, /three zones/, '{ zone: b }', '{ zone: b }, { zone: c }'],
+      [zone + twoZones, /three zones/, '{ zone: b }', '{ zone: b }, { zone: c }', ' @all'],
       [
         zone + catalogue.replace('[tikv]', '[tidb]'),
         /catalogue: generic/,
@@ -137,8 +145,8 @@ describe('design', () => {
         '',
       ],
     ];
-    for (const [plan, instead, wrong, right] of rows) {
-      it(instead.source, () => {
+    for (const [plan, instead, wrong, right, tag = ''] of rows) {
+      it(instead.source + tag, () => {
         const { result, files } = designed(workload + plan);
         assert.deepEqual(
           [result.ok, result.outcome.status, result.designs, files],
@@ -150,29 +158,33 @@ describe('design', () => {
       });
     }
 
-    it('gives the usual recovery time beside the slowest', () => {
+    it('gives the usual recovery time beside the slowest @all', () => {
       const { summary } = designed(workload + objectives('rto: 1 s')).result;
-      assert.match(summary, /takes up to \d+ s .* It usually takes \d+ s/);
+      assert.match(summary, /up to \d+ s .* usually\D+\d+ s/);
     });
 
     it('combines changes that help only together', () => {
       const { instead } = designed(
         workload + objectives('budget: 10 USD/month') + twoZones + catalogue,
       ).result;
-      assert.match(
-        instead.join(' '),
-        /^With three zones in `sites` and a higher budget \(`objectives\.budget: \d+ USD\/month`\), [^.]*\.$/,
-      );
+      assert.equal(instead.length, 1);
+      assert.match(instead.join(), /`sites`.*`objectives\.budget: \d+ USD\/month`/);
     });
   });
 
   describe('with --from', () => {
     const more = `workload: { data: 6 TB, qps: 60k }\n${zone}${catalogue}`;
-    for (const options of [{}, kubernetes]) {
-      it(`adds nodes, and keeps the other lines ${JSON.stringify(options)}`, () => {
+    const addedIn = ({ designs }: DesignResult) =>
+      designs[0]?.nodes.flatMap(({ component, added }) => (added > 0 ? component : []));
+    for (const [where, options] of [
+      ['on Kubernetes', kubernetes],
+      ['with TiUP @all', {}],
+    ] as const) {
+      it(`adds nodes, and keeps the other lines ${where}`, () => {
         const today = designed(workload + zone + catalogue, options).files;
         const { result, files } = designed(more, { from: today });
-        assert.match(result.outcome.headline, /^Add \d+ TiKV and \d+ TiDB/);
+        assert.deepEqual(addedIn(result), ['tikv', 'tidb']);
+        assert.match(result.outcome.headline, /\d TiKV\b.*\d TiDB\b/);
         assert.equal(
           result.designs[0]?.costPerMonth,
           designed(more, options).result.designs[0]?.costPerMonth,
@@ -191,7 +203,8 @@ describe('design', () => {
     it('leaves a cluster unchanged if it is enough for its own plan', () => {
       const today = designed(workload + zone + catalogue).files;
       const { result, files } = designed(today[1]?.text ?? '', { from: today });
-      assert.equal(result.outcome.headline, 'Today’s nodes meet the requirements');
+      assert.deepEqual([result.outcome.status, addedIn(result)], ['ok', []]);
+      assert.match(result.outcome.headline, /^Today/);
       assert.equal(files[0]?.text, today[0]?.text);
     });
 

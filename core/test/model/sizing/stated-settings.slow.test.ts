@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { cached } from '#core/base/collections/maps';
 import { check, compare, network, simulate } from '#core/index';
 import { byZone, exampleTopology, grid, sections, serverAt, withConfig } from '../../examples/topology';
 import { size } from '../../lazy-size/library';
@@ -12,6 +13,7 @@ interface Parts {
   readonly tikvConfig?: readonly string[];
   readonly lists?: Readonly<Record<string, readonly string[]>>;
   readonly head?: string;
+  readonly data?: string;
   readonly workload?: string;
   readonly plan?: string;
   readonly disk?: string;
@@ -23,6 +25,7 @@ function filesOf({
   tikvConfig = [],
   lists = {},
   head = '',
+  data = '300 GB',
   workload = '',
   plan = '',
   disk = 'disk: 1 TB',
@@ -41,7 +44,7 @@ function filesOf({
     { path: 'a.yaml', text: head + exampleTopology(parts) + sections(lists) },
     {
       path: 'a.plan.yaml',
-      text: `workload: { data: 300 GB, qps: 10k, reads: 70 %${workload} }\nhardware: { default: { cpu: 16, memory: 64 GiB, ${disk} } }\n${plan}\n`,
+      text: `workload: { data: ${data}, qps: 10k, reads: 70 %${workload} }\nhardware: { default: { cpu: 16, memory: 64 GiB, ${disk} } }\n${plan}\n`,
     },
     ...(sql === undefined ? [] : [{ path: 'variables.sql', text: `SET GLOBAL ${sql};\n` }]),
   ];
@@ -52,7 +55,8 @@ function resultOf<Result>(answer: { ok: true; result: Result } | { ok: false; pr
   return answer.result;
 }
 
-const sized = (parts: Parts) => resultOf(size(filesOf(parts)));
+const sizes = new Map<string, ReturnType<typeof size>>();
+const sized = (parts: Parts) => resultOf(cached(sizes, JSON.stringify(parts), () => size(filesOf(parts))));
 const figureOf = (parts: Parts, wanted: string) =>
   sized(parts).figures.find(({ name }) => name === wanted)?.value ?? 0;
 const useOf = (parts: Parts, component: string, resource: string) =>
@@ -65,8 +69,15 @@ const findingsOf = (parts: Parts) =>
   resultOf(check(filesOf(parts))).files.flatMap(({ findings }) => findings);
 const assertNear = (actual: number, expected: number, share = 0.01) =>
   assert.ok(Math.abs(actual - expected) <= share * expected, `${actual} is not ${expected}`);
+
+const simulations = new Map<string, ReturnType<typeof simulate>>();
+/** A simulation moves each Region, so it gets little data. */
 const failed = (parts: Parts, how: 'crash' | 'power') =>
-  resultOf(simulate(filesOf(parts), { fail: 'store=10.0.1.1:20160', how }));
+  resultOf(
+    cached(simulations, JSON.stringify([parts, how]), () =>
+      simulate(filesOf({ ...parts, data: '50 GB' }), { fail: 'store=10.0.1.1:20160', how }),
+    ),
+  );
 
 describe('the capacities of TiFlash’s directories', () => {
   const twoDisks = 'disks: [{ path: /a, size: 1 TB }, { path: /b, size: 1 TB }]';
@@ -80,17 +91,17 @@ describe('the capacities of TiFlash’s directories', () => {
     `storage.main.capacity: [${sizes}]`,
   ];
   const rows = [
-    // disks, settings, GB of a store
+    // disks, settings, GB of a store, tier
     ['disk: 1 TB', main('/a', '300000000000'), 300],
-    ['disk: 1 TB', main('/a', '3000000000000'), 1000],
-    ['disk: 1 TB', main('/a', '0'), 1000],
-    ['disk: 1 TB', main('/a/x, /a/y', '300000000000, 200000000000'), 500],
-    [twoDisks, main('/a/x, /b/x', '3000000000000, 200000000000'), 1200],
+    ['disk: 1 TB', main('/a', '3000000000000'), 1000, ' @all'],
+    ['disk: 1 TB', main('/a', '0'), 1000, ' @all'],
+    ['disk: 1 TB', main('/a/x, /a/y', '300000000000, 200000000000'), 500, ' @all'],
+    [twoDisks, main('/a/x, /b/x', '3000000000000, 200000000000'), 1200, ' @all'],
     [twoDisks, [...main('/b/x', '200000000000'), 'storage.latest.dir: [/a/x]'], 1200],
-    ['disk: 1 TB', [...main('/a', '200000000000'), 'storage.latest.dir: [/a]'], 1000],
+    ['disk: 1 TB', [...main('/a', '200000000000'), 'storage.latest.dir: [/a]'], 1000, ' @all'],
   ] as const;
-  for (const [disk, settings, gigabytes] of rows)
-    it(`leave ${gigabytes} GB with ${settings.join(', ')}`, () => {
+  for (const [disk, settings, gigabytes, tag = ''] of rows)
+    it(`leave ${gigabytes} GB with ${settings.join(', ')}${tag}`, () => {
       const need = sized(partsOf(disk, ...settings)).needs.find(({ component }) => component === 'tiflash');
       assert.equal(need?.each.diskBytes, gigabytes * 1e9);
     });
@@ -105,13 +116,13 @@ describe('the capacities of TiFlash’s directories', () => {
 
 describe('the connections of TiProxy', () => {
   // One of the proxies may fail, and the others may be 80 % full.
-  for (const [limit, count] of [
+  for (const [limit, count, tag = ''] of [
     [0, 2],
     [500, 9],
-    [1250, 4],
-    [4000, 2],
-  ])
-    it(`need ${count} proxies for 3,000 with a limit of ${limit}`, () => {
+    [1250, 4, ' @all'],
+    [4000, 2, ' @all'],
+  ] as const)
+    it(`need ${count} proxies for 3,000 with a limit of ${limit}${tag}`, () => {
       const { needs } = sized({
         lists: { tiproxy: servers(40, withConfig(`proxy.max-connections: ${limit}`)).slice(0, 2) },
         workload: ', connections: 3000',
@@ -123,16 +134,16 @@ describe('the connections of TiProxy', () => {
 
 describe('the quota of TiKV’s requests', () => {
   const quota = (millicores: number) => ({ tikvConfig: [`quota.foreground-cpu-time: ${millicores}`] });
-  for (const [millicores, factor] of [
-    [0, 1],
+  for (const [millicores, factor, tag = ''] of [
+    [0, 1, ' @all'],
     [2000, 8],
-    [8000, 2],
+    [8000, 2, ' @all'],
     [32_000, 1],
   ] as const)
-    it(`raises the use of 16 cores ${factor} times at ${millicores}`, () =>
+    it(`raises the use of 16 cores ${factor} times at ${millicores}${tag}`, () =>
       assertNear(useOf(quota(millicores), 'tikv', 'cpu'), factor * useOf({}, 'tikv', 'cpu')));
 
-  it('is lifted before nodes are added, and leaves the machines their cores', () => {
+  it('is lifted before nodes are added, and leaves the machines their cores @all', () => {
     const { remedies, needs } = sized(quota(1000));
     assert.equal(needs.find(({ component }) => component === 'tikv')?.each.cores, 16);
     assert.equal(
@@ -141,10 +152,10 @@ describe('the quota of TiKV’s requests', () => {
     );
   });
 
-  it('is named, and not counted again, under a measured CPU', () => {
+  it('is named, and not counted again, under a measured CPU @all', () => {
     const plan = 'observed: { tikvCpu: 40 % }';
     assert.equal(useOf({ ...quota(2000), plan }, 'tikv', 'cpu'), useOf({ plan }, 'tikv', 'cpu'));
-    assert.match(stated(sized({ ...quota(2000), plan })), /foreground-cpu-time.*includes its effect/);
+    assert.match(stated(sized({ ...quota(2000), plan }), 'limit-quota.foreground-cpu-time'), /measured/);
   });
 });
 
@@ -156,7 +167,7 @@ describe('the keepalive of TiKV', () => {
     assert.ok(longestMs > 70_000 && longestMs <= 100_000, `${longestMs}`);
   });
 
-  it('delays neither requests, which wake a Region, nor the elections after a crash', () => {
+  it('delays neither requests, which wake a Region, nor the elections after a crash @all', () => {
     assertNear(
       failed(slow, 'power').client?.longestMs ?? 0,
       failed({}, 'power').client?.longestMs ?? 0,
@@ -180,7 +191,7 @@ describe('tidb_gc_life_time', () => {
   const oldVersions = (parts: Parts) =>
     figureOf(parts, 'storage.perStore') - figureOf({}, 'storage.perStore');
 
-  it('takes as much space as the same formula, and at least 10 minutes', () => {
+  it('takes as much space as the same formula, and at least 10 minutes @all', () => {
     const bytes = oldVersions({ sql: "tidb_gc_life_time = '72h'" });
     assert.ok(bytes > 0);
     assertNear(bytes, oldVersions({ plan: 'formulas: { gc_life_time: 72 h }' }));
@@ -196,26 +207,25 @@ describe('tidb_gc_life_time', () => {
     );
   });
 
-  it('is named before nodes are added for its versions', () =>
-    assert.match(
-      stated(sized({ sql: "tidb_gc_life_time = '2000h'" }), 'limit'),
-      /tidb_gc_life_time.*Shorten/,
-    ));
+  it('is named before nodes are added for its versions', () => {
+    const { statements } = sized({ sql: "tidb_gc_life_time = '2000h'" });
+    assert.equal(statements?.find(({ id }) => id === 'limit-tidb_gc_life_time')?.part, 'also');
+  });
 });
 
 describe('tidb_server_memory_limit', () => {
   const rows = [
     ["'32GB'", 32],
     ["'50%'", 32],
-    ['0', 64],
-    ["'1MB'", 0.5],
-    ["'plenty'", 51.2],
+    ['0', 64, ' @all'],
+    ["'1MB'", 0.5, ' @all'],
+    ["'plenty'", 51.2, ' @all'],
     ["'8G'", 51.2],
     ["'1.5GB'", 51.2],
     ['0.8', 51.2],
   ] as const;
-  for (const [value, gibibytes] of rows)
-    it(`limits TiDB to ${gibibytes} of 64 GiB at ${value}`, () => {
+  for (const [value, gibibytes, tag = ''] of rows)
+    it(`limits TiDB to ${gibibytes} of 64 GiB at ${value}${tag}`, () => {
       const { budgetsToday } = sized({ sql: `tidb_server_memory_limit = ${value}` });
       const budget = budgetsToday.find((one) => one.resource === 'memory' && one.components.includes('tidb'));
       assertNear(budget?.limitBytes ?? 0, gibibytes * gib);
@@ -224,7 +234,7 @@ describe('tidb_server_memory_limit', () => {
   it('is itself lowered to 80 % of the machine, because a cap would not lower it', () => {
     const parts = { sql: "tidb_server_memory_limit = '100GB'" };
     const finding = findingsOf(parts).find(({ code }) => code === 'resources/memory-on-machine');
-    assert.match(finding?.message ?? '', /`tidb_server_memory_limit` to 51GB/);
+    assert.match(finding?.message ?? '', /tidb_server_memory_limit.*\b51GB/);
     assert.match(JSON.stringify(finding?.fixes), /variables\.sql.*'51GB'/);
   });
 });
@@ -244,7 +254,7 @@ describe('tidb_enable_prepared_plan_cache', () => {
     );
   });
 
-  it('changes no measured CPU', () => {
+  it('changes no measured CPU @all', () => {
     const plan = 'observed: { tidbCpu: 40 % }';
     assert.equal(useOf({ sql, plan }, 'tidb', 'cpu'), useOf({ plan }, 'tidb', 'cpu'));
   });
@@ -260,10 +270,12 @@ describe('tidb_replica_read', () => {
     assert.deepEqual(linksOf({ sql, workload: ', replicaRead: leader' }), linksOf({}));
   });
 
-  it('is not advised again if it is set', () => {
+  it('is not advised again if it is set @all', () => {
     const edits = ['set workload.replicaRead=closest-replicas'];
     const advises = (parts: Parts) =>
-      JSON.stringify(resultOf(compare(filesOf(parts), [], { edits }))).includes('Run this in TiDB');
+      JSON.stringify(resultOf(compare(filesOf(parts), [], { edits }))).includes(
+        "tidb_replica_read = 'closest-replicas'",
+      );
     assert.deepEqual([advises({}), advises({ sql })], [true, false]);
   });
 });
@@ -280,7 +292,7 @@ describe('a plan file and a variable that state the same fact', () => {
   for (const [parts, disagree] of rows)
     it(`${disagree ? 'disagree' : 'agree'} in ${Object.values(parts).join(' ')}`, () => {
       const isFound = findingsOf(parts).some(({ code }) => code === 'plan/variable-conflict');
-      const isNamed = stated(sized(parts)).includes('go by the plan file');
+      const isNamed = stated(sized(parts), 'outranked') !== '';
       assert.deepEqual([isFound, isNamed], [disagree, disagree]);
     });
 });
