@@ -77,13 +77,13 @@ describe('replicas that the counts of the stores lack', () => {
   const marks: readonly (readonly [string, Row, ofLoss: string, ofWhy: string, safety: string])[] = [
     ['three stores', { stores: grown }, 'failed', 'warning', 'unsafe'],
     [
-      'three stores without the configuration',
+      'three stores without the configuration @all',
       { stores: grown, isSaved: false },
       'unknown',
       'unknown',
       'unknown',
     ],
-    ['five stores', { stores: even(5, 1200, 3000) }, 'unknown', 'warning', 'unknown'],
+    ['five stores @all', { stores: even(5, 1200, 3000) }, 'unknown', 'warning', 'unknown'],
   ];
   for (const [title, row, ofLoss, ofWhy, safety] of marks)
     it(`gives no answer a ✓ on ${title}`, () => {

@@ -96,8 +96,14 @@ describe('the zones of Pods', () => {
     status: string,
     isAssumed: boolean,
   ])[] = [
-    ['rests on the order without stated zones', sites, sites, 'ok', true],
-    ['is safe if each zone keeps Pods', sites + hosts('aabbccabc'), sites + hosts('aabbcc'), 'ok', false],
+    ['rests on the order without stated zones @all', sites, sites, 'ok', true],
+    [
+      'is safe if each zone keeps Pods @all',
+      sites + hosts('aabbccabc'),
+      sites + hosts('aabbcc'),
+      'ok',
+      false,
+    ],
     [
       'is not safe if it empties a zone',
       sites + hosts('aaabbbccc'),

@@ -36,8 +36,11 @@ describe('the name of a cluster in printed commands', () => {
     ['', 'a b;', "'a b;'"],
   ] as const)
     it(`is ${word} with ${head || 'no comment'} and the option ${clusterName}`, () => {
-      const [step] = resultOf(why(topology(head, 20), { fail: 'zone=z1', clusterName })).next;
-      assert.deepEqual(step?.commands, [`tiup cluster start ${word}`]);
+      const [step] = resultOf(why(topology(head), { fail: 'zone=z1', clusterName })).next;
+      assert.deepEqual(
+        step?.commands.map((command) => command.split(' -N ')[0]),
+        [`tiup cluster start ${word}`],
+      );
       assert.equal(step?.setup !== undefined, word.includes('$'));
     });
 

@@ -27,16 +27,16 @@ describe('Pods on too few Nodes', () => {
   ]);
   const single = spreadGroup('PD', 1);
   // The files, the answer for the loss of a Node, and the Pods that `check` finds on one Node.
-  const rows: readonly (readonly [string, InputFile, InputFile, string, string?])[] = [
+  const rows: readonly (readonly [string, InputFile, InputFile, string, string?, string?])[] = [
     ['three Nodes', v1({}), three, 'safe'],
     ['two Nodes', v1({}), two, 'unsafe', '2 of the 3 PD, 2 of the 3 TiKV'],
-    ['one Node', v1({}), one, 'unsafe', '3 of the 3 PD, 3 of the 3 TiKV, all 2 TiDB'],
-    ['two Nodes and no spread', v1(free), two, 'unsafe', '2 of the 3 PD, 2 of the 3 TiKV'],
+    ['one Node', v1({}), one, 'unsafe', '3 of the 3 PD, 3 of the 3 TiKV, all 2 TiDB', ' @all'],
+    ['two Nodes and no spread', v1(free), two, 'unsafe', '2 of the 3 PD, 2 of the 3 TiKV', ' @all'],
     ['three Nodes and no spread', v1(free), three, 'unknown'],
-    ['two tainted Nodes of four', v1(free), tainted, 'unsafe', '2 of the 3 PD, 2 of the 3 TiKV'],
+    ['two tainted Nodes of four', v1(free), tainted, 'unsafe', '2 of the 3 PD, 2 of the 3 TiKV', ' @all'],
     ['one cordoned Node of three', v1(free), cordoned, 'unsafe', '2 of the 3 PD, 2 of the 3 TiKV'],
     ['5 PD on three Nodes', v1({ pd: { replicas: 5 } }), three, 'safe'],
-    ['4 PD on three Nodes', v1({ pd: { replicas: 4 } }), three, 'unsafe', '2 of the 4 PD'],
+    ['4 PD on three Nodes', v1({ pd: { replicas: 4 } }), three, 'unsafe', '2 of the 4 PD', ' @all'],
     [
       'one Node for TiDB',
       v1({ tidb: { nodeSelector: { pool: 'sql' } } }),
@@ -56,7 +56,7 @@ describe('Pods on too few Nodes', () => {
       'safe',
     ],
     ['groups on two Nodes', v2(3), two, 'unsafe', '2 of the 3 PD, 2 of the 3 TiKV'],
-    ['a group of 8 TiKV', v2(8, []), four, 'unsafe', '2 of the 8 TiKV'],
+    ['a group of 8 TiKV', v2(8, []), four, 'unsafe', '2 of the 8 TiKV', ' @all'],
     ['that group with the level host', v2(8), four, 'safe'],
     [
       'three groups of one PD',
@@ -66,8 +66,8 @@ describe('Pods on too few Nodes', () => {
       '2 of the 3 PD, 2 of the 3 TiKV',
     ],
   ];
-  for (const [name, manifest, list, safety, crowded = ''] of rows)
-    it(`are ${safety} with ${name}`, () => {
+  for (const [name, manifest, list, safety, crowded = '', tag = ''] of rows)
+    it(`are ${safety} with ${name}${tag}`, () => {
       const files = [manifest, list];
       const [survived, checked] = [survive(files, { require: 'host' }), check(files)];
       assert.ok(survived.ok && checked.ok);

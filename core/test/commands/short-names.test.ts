@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { starterTopology } from '#core/generate/new/files';
-import { check, type InputFile, type Outcome, simulate, size, survive, why } from '#core/index';
+import { check, type InputFile, type Outcome, simulate, survive, why } from '#core/index';
+import { size } from '../lazy-size/library';
 
 const zones = ['us-east-1a', 'us-east-1b', 'us-east-1c'];
 const zoneKey = 'topology.kubernetes.io/zone';

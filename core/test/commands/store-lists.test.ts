@@ -154,7 +154,7 @@ describe('two lists of stores', () => {
       /later.*40 min/,
     ],
     [
-      'a store left',
+      'a store left @all',
       [store(1, 'Up', 10), store(4, 'Offline', 10), ...others(10)],
       [store(1, 'Up', 50), ...others(50)],
       [],

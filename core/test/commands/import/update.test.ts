@@ -180,12 +180,12 @@ describe('an update with a history', () => {
 
 describe('an update whose export lacks the available space', () => {
   // Five points of the six disks are 600 GB, so the limit of 7.4 TB is near from 6.8 TB on.
-  for (const [gb, observed, isNoted, isAssumed] of [
-    [6500, '', false, true],
+  for (const [gb, observed, isNoted, isAssumed, tag = ''] of [
+    [6500, '', false, true, ' @all'],
     [6900, '', true, true],
     [6900, 'observed: { otherFiles: 0 }\n', false, false],
   ] as const)
-    it(`${isAssumed ? 'names' : 'does not name'} the file system’s share at ${gb} GB`, () => {
+    it(`${isAssumed ? 'names' : 'does not name'} the file system’s share at ${gb} GB${tag}`, () => {
       const { notes, assumptions } = update(
         { 'prod.yaml': topology, 'prod.plan.yaml': disks + observed },
         csv(gb),

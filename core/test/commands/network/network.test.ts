@@ -31,11 +31,11 @@ function answerTo(files: readonly InputFile[], options?: NetworkOptions): Networ
 }
 
 describe('network', () => {
-  for (const leftOut of ['retries', 'lock conflicts', 'stale reads', 'TiFlash', 'look-ups of Regions'])
-    it(`says that the waits leave out ${leftOut}`, () => {
-      const { assumptions } = answerTo(sitedFiles({ sites, plan: inBonn }));
+  it('says what the waits leave out', () => {
+    const { assumptions } = answerTo(sitedFiles({ sites, plan: inBonn }));
+    for (const leftOut of ['retries', 'lock conflicts', 'stale reads', 'TiFlash', 'look-ups of Regions'])
       assert.match(assumptions.join('\n'), new RegExp(`leave out .*${leftOut}`));
-    });
+  });
 
   const verdicts: readonly [Sited, down: string[], string][] = [
     // A leader is (0 + 6 + 42) / 3 = 16 ms away, and its majority (6 + 6 + 42) / 3 = 18 ms further.
@@ -75,7 +75,7 @@ describe('network', () => {
     assert.match(stated(outcome, 'assumes'), /between regions is assumed to take 30 ms/);
   });
 
-  it('lists 12 of 15 sites, and says so', () => {
+  it('lists 12 of 15 sites, and says so @all', () => {
     const many = Array.from({ length: 15 }, (_, index) => `z${index}`);
     const answer = answerTo(sitedFiles({ sites: many, plan: 'workload: { zone: z9 }' }));
     assert.deepEqual(

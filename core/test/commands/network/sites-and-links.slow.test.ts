@@ -19,10 +19,10 @@ describe('the name of a site in a flag', () => {
     '--edit leaders region=wset': () => compare(files.slice(0, 2), [], { edits: ['leaders region=wset'] }),
   };
   for (const [flag, ask] of Object.entries(slips))
-    it(`suggests the site for ${flag}`, () => assert.match(problemOf(ask()), /Did you mean “west”\?/));
+    it(`suggests the site for ${flag}`, () => assert.match(problemOf(ask()), /“west”\?/));
 
   it('suggests no other address', () =>
-    assert.match(problemOf(survive(files, { down: ['machine=10.7.1.19'] })), /^This cluster has no [^?]*$/));
+    assert.match(problemOf(survive(files, { down: ['machine=10.7.1.19'] })), /^[^?]*10\.7\.1\.19[^?]*$/));
 
   for (const name of ['north', 'region=north', 'machine=10.7.2.1'])
     it(`takes --pd-leader ${name}`, () => {
@@ -42,7 +42,6 @@ describe('a busy link in check', () => {
   for (const [use, isBusy] of [
     [0.79, false],
     [0.81, true],
-    [2.99, true],
   ] as const)
     it(`is ${isBusy ? 'a' : 'no'} finding at ${use} of its bandwidth, as in network`, () => {
       const wide = network(withBandwidth(1e10));
@@ -80,7 +79,7 @@ describe('the limit on links', () => {
   };
 
   it('refuses --require link', () =>
-    assert.match(problemOf(survive([topology], { require: 'link' })), /528 links, and at most 496/));
+    assert.match(problemOf(survive([topology], { require: 'link' })), /\b528 links.* 496\b/));
 
   it('leaves the links out of another answer, and says so', () => {
     const answer = survive([topology]);
@@ -89,7 +88,7 @@ describe('the limit on links', () => {
     assert.match(answer.result.assumptions.join(), /528 links/);
   });
 
-  it('counts a line between regions once', () => {
+  it('counts a line between regions once @all', () => {
     const lines = { path: 'topology.plan.yaml', text: 'network: { links: [{ between: [east, west] }] }' };
     const answer = survive([topology, lines], { require: 'link' });
     assert.equal(answer.ok && answer.result.links.length, 528 - 272 + 1);

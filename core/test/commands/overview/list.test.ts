@@ -155,10 +155,13 @@ describe('the clusters of an overview', () => {
       assert.equal(list.ok && list.result[0]?.label, label);
     });
 
-  const many = Array.from({ length: maxClusters + 1 }, (_, at) => manifest(`db-${at}`, 'shop')).join('---\n');
+  // An empty topology has a row too, and is read at once.
+  const many = Object.fromEntries(
+    Array.from({ length: maxClusters + 1 }, (_, at) => [`db-${at}/topology.yaml`, '']),
+  );
   const refusals = [
     ['none', { 'other.yaml': 'a: 1\n' }, /looks for TiUP topologies.*TidbCluster/],
-    ['too many', { 'all.yaml': many }, /501 clusters.*at most 500/],
+    ['too many', many, /501 clusters.*at most 500/],
   ] as const;
   for (const [title, texts, reason] of refusals)
     it(`are refused if there are ${title}`, () => {

@@ -14,8 +14,11 @@ const filesIn = (sample: string): InputFile[] =>
     .map((path) => ({ path, text: readFileSync(path, 'utf8'), inFolder: true }));
 
 describe('the reports of an overview, which checks one cluster at a time,', () => {
-  for (const samples of [['overlays'], ['slip-of-the-hand', 'one-letter', 'rule-nowhere']])
-    it(`have the findings of a check of all files: ${samples.join(', ')}`, () => {
+  for (const [samples, tag] of [
+    [['overlays'], ' @all'],
+    [['slip-of-the-hand', 'one-letter', 'rule-nowhere'], ''],
+  ] as const)
+    it(`have the findings of a check of all files: ${samples.join(', ')}${tag}`, () => {
       const files = samples.flatMap(filesIn);
       const opened = openOverview(files, { keepsFigures: true }, { withReports: true });
       assert.ok(opened.ok);

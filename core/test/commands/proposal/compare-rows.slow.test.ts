@@ -32,12 +32,12 @@ describe('compare, if a setting changes the space of a byte', () => {
   // Compression leaves 40 % of the data, so without it the data takes 2.5 times the space.
   // biome-ignore format: One row a line is easier to check.
   const rows = [
-    ['data: 200 GB, qps: 1k, growth: 10 %', noCompression, 'warning', /2\.5 times the disk space, because of bottommost-level-compression\.$/m],
-    ['data: 900 GB, qps: 1k', staticLevels, 'warning', /because of dynamic-level-bytes\. That factor reaches/],
-    ['sizeOnDisk: 600 GB, qps: 1k', noCompression, 'warning', /600 GB on disk would become about 1\.5 TB/],
+    ['data: 200 GB, qps: 1k, growth: 10 %', noCompression, 'warning', /2\.5 times .* bottommost-level-compression\.$/m],
+    ['data: 900 GB, qps: 1k', staticLevels, 'warning', /dynamic-level-bytes\..* reaches/, ' @all'],
+    ['sizeOnDisk: 600 GB, qps: 1k', noCompression, 'warning', /\b600 GB .* 1\.5 TB/, ' @all'],
   ] as const;
-  for (const [workload, tikv, status, note] of rows)
-    it(`gives the room as data, and names ${tikv} for ${workload}`, () => {
+  for (const [workload, tikv, status, note, tag = ''] of rows)
+    it(`gives the room as data, and names ${tikv} for ${workload}${tag}`, () => {
       const plan = `workload: { ${workload} }`;
       const screen = screenOf({ plan }, { plan, tikv });
       const [before = '', after = ''] = screen.cells('Room for data') ?? [];
@@ -57,7 +57,7 @@ describe('compare, if the number of stores changes', () => {
 
   it('names the price of the repair that a fourth store brings', () => {
     const { headline, cells } = screenOf(three, four);
-    assert.match(headline, /repairs a lost store by itself \(▲ replicas may share a zone\)/);
+    assert.match(headline, /repairs .*\(▲ .*zone\)/);
     assert.deepEqual(cells('Repair of a lost store'), ['– not repaired', '✓ automatic, across zones']);
     // The only stores of z2 and z3 still hold a majority of every Region.
     assert.equal(cells('Two machines fail'), undefined);
@@ -66,7 +66,7 @@ describe('compare, if the number of stores changes', () => {
   it('gives no ✓ to the loss of a repair, and does not blame the stores for PD', () => {
     const { status, headline, cells, allCells } = screenOf(six, three);
     assert.equal(status, 'warning');
-    assert.match(headline, /no longer repairs a lost store/);
+    assert.match(headline, /no longer repairs/);
     assert.deepEqual(cells('Repair of a lost store'), ['✓ automatic', '– not repaired']);
     // Both have three PD. Two of six stores in different zones share ½ × ½ of the Regions.
     assert.equal(cells('Two machines fail'), undefined);

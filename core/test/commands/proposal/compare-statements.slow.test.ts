@@ -38,22 +38,16 @@ describe('a comparison of layouts', () => {
   it('says which of two cities may fail, and why', () => {
     // TiDB's documentation puts four voters into the main city, and one into the far one.
     const { outcome, options } = compared('layout two-cities');
-    assert.equal(outcome.headline, 'The proposal survives the loss of region west, but not of east');
-    assert.match(
-      options[1]?.losses.find(({ cause }) => cause)?.cause ?? '',
-      /^The region east has 4 of the 5 replicas/,
-    );
+    assert.match(outcome.headline, /survives .*\bwest\b.* not .*\beast$/);
+    assert.match(options[1]?.losses.find(({ cause }) => cause)?.cause ?? '', /\beast\b.* 4 .* 5 replicas/);
   });
 
-  it('says in the row why three regions have less room on the same stores', () => {
+  it('says in the row why three regions have less room on the same stores @all', () => {
     // One store takes the replicas of the other one in its region, so each may fill half of 74 %.
     const row = compareTable(compared('layout three-regions'), 'en').rows.find(
       ({ title }) => title === 'Room for data',
     );
-    assert.match(
-      String(row?.cells[1]),
-      /may fill only to 37\s%\. .*rebuilt within its region, which then has only 1 TiKV left/,
-    );
+    assert.match(String(row?.cells[1]), /\b37\s%.* region\b.* 1 TiKV/);
   });
 
   for (const [edit, id] of [

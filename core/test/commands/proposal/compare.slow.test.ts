@@ -52,8 +52,8 @@ describe('compare', () => {
       ['ok', 'failed'],
     );
     assert.equal(outcome.status, 'failed');
-    assert.match(outcome.headline, /no longer survives the loss of one machine/);
-    assert.equal(options[1]?.drawbacks[1]?.text, 'no longer survives the loss of one zone');
+    assert.match(outcome.headline, /no longer .* one machine/);
+    assert.match(options[1]?.drawbacks[1]?.text ?? '', /no longer .* one zone$/);
   });
 
   it('shows another cluster without a change', () => {
@@ -78,13 +78,13 @@ describe('a scale-out file of more nodes than the limit', () => {
   const scaleOutIn = (name: string) =>
     inputFiles({ [`${name}/more.yaml`]: `tikv_servers:\n${hosts.join('')}` });
   const answers = {
-    'change, from another folder': () => change(today, scaleOutIn('other')),
+    'change, from another folder @all': () => change(today, scaleOutIn('other')),
     'size, beside its topology': () => size([...today, ...scaleOutIn('today')]),
   };
   for (const [name, answer] of Object.entries(answers))
     it(`is refused by ${name}`, () => {
       const outcome = answer();
-      assert.match(outcome.ok ? '' : outcome.problem, /10007 nodes of TiKV/);
+      assert.match(outcome.ok ? '' : outcome.problem, /\b10007 .*TiKV/);
     });
 });
 

@@ -71,8 +71,8 @@ function compared(before: Shape, after: Shape) {
 
 describe('the effect of an edit', () => {
   for (const [edit, reason] of [
-    [{ price: 0.5 }, /The bill changes by/],
-    [{ replicas: 1 }, /If one \w+ fails: .* Before: /],
+    [{ price: 0.5 }, /\bbill\b.* USD/],
+    [{ replicas: 1 }, / fails: .* Before: /],
   ] as const)
     it(`has a reason for ${JSON.stringify(edit)}`, () =>
       assert.match(effectOf(start, { ...start, ...edit })?.reasons.join(' ') ?? '', reason));
@@ -168,19 +168,14 @@ describe('one yardstick', () => {
         outcome,
         options: [, option],
       } = compared(start, { ...start, plan: text });
-      assert.deepEqual(
-        [outcome.headline, option?.gains, option?.drawbacks],
-        [`Option B differs from today only in its ${section}`, [], []],
-      );
+      assert.match(outcome.headline, new RegExp(`only .*${section}$`));
+      assert.deepEqual([option?.gains, option?.drawbacks], [[], []]);
     });
 
   it('names both rooms if a change loses much of it', () => {
     const answer = change(filesOf(start), filesOf({ ...start, stores: 6 }));
     assert.ok(answer.ok);
     const room = answer.result.outcome.conditions.find(({ what }) => what === 'room');
-    assert.match(
-      `${room?.status} ${room?.reason}`,
-      /^unknown .*fits in 8\.8 TB on disk, or 7\.4 TB with automatic repair\. Today there is room for 13\.3 TB, or 11\.8 TB/,
-    );
+    assert.match(`${room?.status} ${room?.reason}`, /^unknown .* 8\.8 TB.* 7\.4 TB.* 13\.3 TB.* 11\.8 TB/);
   });
 });

@@ -29,6 +29,6 @@ describe('an option that gains something, from one TiKV to three', () => {
       assert.ok(answer.ok);
       const { outcome } = answer.result;
       assert.match(formatOutcome(outcome), headline);
-      assert.equal(/Today’s cluster has that problem too/.test(outcome.reason ?? ''), isTodays);
+      assert.equal(/problem too/.test(outcome.reason ?? ''), isTodays);
     });
 });

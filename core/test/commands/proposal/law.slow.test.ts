@@ -5,7 +5,7 @@ import { surviving } from '#core/answers/survive/survive';
 import { toEnd } from '#core/base/steps';
 import { change, check, type InputFile, type Outcome, survive } from '#core/index';
 import { describeCluster } from '#core/model/description/describe';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { opened } from '../../answers/change/written';
 import { size } from '../../lazy-size/library';
 import { type Shape, shapes, type Way, waysOf } from './four-ways';
@@ -89,6 +89,6 @@ const nearLimit: Shape = {
 describe('a proposal of new nodes', () => {
   it('has the same answers as a scale-out file, as a second topology, by hand and by Apply', function () {
     this.timeout(0);
-    fc.assert(fc.property(shapes, assertLaw), { ...runs(30, 2), examples: [[nearLimit]] });
+    fc.assert(fc.property(shapes, assertLaw), { ...costlyRuns(30, 2), examples: [[nearLimit]] });
   });
 });

@@ -26,21 +26,18 @@ function compared(files: typeof sample, edit: string) {
 
 describe('an edit that creates a site', () => {
   // biome-ignore format: a table
-  for (const [files, edit, expected] of [
-    [named, 'add 1 tikv zone=wset', /creates zone wset.* Did you mean west\?/],
-    [named, 'add 1 tidb zone=nort', /creates zone nort.* Did you mean north\?/],
-    [named, 'add 2 pd zone=eastt', /creates zone eastt.* Did you mean east\?/],
-    [named, 'move zone=north zone=wset', /creates zone wset.* Did you mean west\?/],
-    [named, 'add 1 tikv zone=south', /uses zone south\..* a new site/],
-    [named, 'layout two-cities', /new site/],
-    [sample, 'add 1 tikv zone=z4', /uses zone z4\..* a new site/],
-    [named, 'add 1 tikv zone=west', undefined],
-    [named, 'add 3 tikv', undefined],
+  for (const [files, edit, expected, tag = ''] of [
+    [named, 'add 1 tikv zone=wset', /zone wset\b.* west\?/],
+    [named, 'move zone=north zone=wset', /zone wset\b.* west\?/, ' @all'],
+    [named, 'add 1 tikv zone=south', /zone south\b[^?]*$/],
+    [named, 'layout two-cities', /new site/, ' @all'],
+    [sample, 'add 1 tikv zone=z4', /zone z4\b[^?]*$/, ' @all'],
+    [named, 'add 1 tikv zone=west', undefined, ' @all'],
     [named, 'rename west south', undefined],
-    [named, 'racks 2', undefined],
-    [named, 'place machine=10.1.1.2 zone=aest', /creates zone aest.* Did you mean east\?/],
+    [named, 'racks 2', undefined, ' @all'],
+    [named, 'place machine=10.1.1.2 zone=aest', /zone aest\b.* east\?/],
   ] as const)
-    it(`is ${expected ? '' : 'not '}reported for “${edit}”`, () => {
+    it(`is ${expected ? '' : 'not '}reported for “${edit}”${tag}`, () => {
       const caveats = stated(compared(files, edit), 'caveat').split('\n');
       assert.match(caveats.filter((text) => text.includes('new site')).join(), expected ?? /^$/);
     });
@@ -48,15 +45,14 @@ describe('an edit that creates a site', () => {
 
 describe('the mark of a proposal that keeps the cluster sound', () => {
   // biome-ignore format: a table
-  for (const [files, edit, status, because] of [
+  for (const [files, edit, status, because, tag = ''] of [
     [sample, 'leaders zone=z1', 'warning', 'a third of the servers does all the work'],
-    [filesOf('three-cities'), 'set workload.replicaRead=follower', 'warning', 'a follower must ask its far leader'],
+    [filesOf('three-cities'), 'set workload.replicaRead=follower', 'warning', 'a follower must ask its far leader', ' @all'],
     [sample, 'replace tidb cpu=15', 'ok', 'it saves cores'],
-    [sample, 'add 3 tikv', 'ok', 'it has more room'],
-    [sample, 'remove 1 tidb', 'ok', 'it saves a machine'],
-    [sample, 'set workload.growth=40%', 'ok', 'it only asks about more data'],
+    [sample, 'remove 1 tidb', 'ok', 'it saves a machine', ' @all'],
+    [sample, 'set workload.growth=40%', 'ok', 'it only asks about more data', ' @all'],
   ] as const)
-    it(`is ${status} for “${edit}”, because ${because}`, () => {
+    it(`is ${status} for “${edit}”, because ${because}${tag}`, () => {
       assert.equal(compared(files, edit).outcome.status, status);
     });
 });

@@ -11,7 +11,7 @@ import { isWorse } from '#core/model/results/verdict';
 import { sizeLines } from '#core/present/summaries/size/lines';
 import type { InputFile } from '#core/workspace/files';
 import { changedFiles } from '#core/workspace/files';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns, runs } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
 import { runFixtures } from '../../fixtures';
 import { commands } from './commands';
@@ -170,7 +170,7 @@ describe('What if, once it is applied', function () {
         assert.deepEqual(sizeLines(quick, 'en'), sizeLines(sized.result, 'en'));
         assert.equal(cost, sized.result.costPerMonth);
       }),
-      runs(10),
+      costlyRuns(10),
     );
   });
 });

@@ -50,10 +50,10 @@ const growth = 'workload:\n  growth: 50 %/year\n';
 const measured = `${growth}  data: 1.95 TiB\nobserved:\n  regions: 600\n  storeUsed: 400 GiB\n`;
 
 describe('What if on a running cluster', () => {
-  const rows: readonly [name: string, files: InputFile[], disks: string][] = [
+  const rows: readonly [name: string, files: InputFile[], disks: string, tag?: string][] = [
     ['equal disks', running(growth), '2 TiB'],
-    ['a plan with other disks', running(`${growth}hardware:\n  tikv: { disk: 1 TB }\n`), '2 TiB'],
-    ['a store that is down', running(growth, { state: 'Down' }), '2 TiB'],
+    ['a plan with other disks', running(`${growth}hardware:\n  tikv: { disk: 1 TB }\n`), '2 TiB', ' @all'],
+    ['a store that is down', running(growth, { state: 'Down' }), '2 TiB', ' @all'],
     [
       'a store that reports no disk',
       running(growth, { state: 'Down', capacity: '0B', available: '0B' }),
@@ -65,8 +65,8 @@ describe('What if on a running cluster', () => {
     ['a store with another label', running(growth, { zone: 'z9' }), 'refused'],
     ['a store that PD does not have', running(growth, null), '2 TiB'],
   ];
-  for (const [name, files, disks] of rows)
-    it(`${name}: ${disks}`, () => {
+  for (const [name, files, disks, tag = ''] of rows)
+    it(`${name}: ${disks}${tag}`, () => {
       const whatIf = whatIfOn(files);
       const edits = whatIf.changes({ tikv: 9 });
       if (!edits.ok) {

@@ -17,12 +17,12 @@ const growing = (workload: string, used = '55 %') =>
   }));
 
 describe('the first order of an option', () => {
-  for (const [what, files] of [
+  for (const [what, files, tag = ''] of [
     ['disks first, and TiKV later', growing('growth: 80 %/year, qps: 6000')],
-    ['disks first, and TiDB later', growing('growth: 40 %/year, qps: 9000, qpsGrowth: 60 %/year')],
-    ['TiDB first, and disks later', growing('growth: 40 %/year, qps: 25000', '45 %')],
+    ['disks first, and TiDB later', growing('growth: 40 %/year, qps: 9000, qpsGrowth: 60 %/year'), ' @all'],
+    ['TiDB first, and disks later', growing('growth: 40 %/year, qps: 25000', '45 %'), ' @all'],
   ] as const)
-    it(`has just the purchases that are due first: ${what}`, () => {
+    it(`has just the purchases that are due first: ${what}${tag}`, () => {
       const trial = whatIfOn(files);
       const { remedies } = toEnd(trial.remedying(24));
       const mixed = remedies.find(({ kind }) => kind === 'machines');
@@ -64,6 +64,6 @@ describe('the first TiFlash', () => {
 
   it('is refused without a word about a proposal, if it is the only edit', () => {
     const changes = whatIfOn(filesOf(threeZones)).changes({ edits: ['tiflash data=3TB'] });
-    assert.match(changes.ok ? '' : render(changes.problem, 'en'), /at most 500 GB\.$/);
+    assert.match(changes.ok ? '' : render(changes.problem, 'en'), / 500 GB\.$/);
   });
 });

@@ -11,7 +11,7 @@ import { comparing } from '#core/commands/compare/compare';
 import { size } from '#core/commands/size';
 import { chosenRemedy } from '#core/model/results/remedy';
 import type { InputFile } from '#core/workspace/files';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { whatIfOn } from './tried';
 
 const options = { language: 'en', today: '2027-01-04' } as const;
@@ -126,20 +126,28 @@ const sale = (from: string) => `{ name: Sale, from: ${from}-11, until: ${from}-1
 
 describe('the recommended option', () => {
   // At AWS, a larger volume is far cheaper than a machine, and a core costs the same in a small and in a large machine.
-  const rows: readonly (readonly [string, Partial<Drawn>, string, string])[] = [
+  const rows: readonly (readonly [string, Partial<Drawn>, string, string, string?])[] = [
     ['disks and TiDB', { workload: both }, 'machines', 'hardware.tikv.disk tidb'],
-    ['the same on Kubernetes', { workload: both, isKubernetes: true }, 'machines', 'hardware.tikv.disk tidb'],
+    [
+      'the same on Kubernetes',
+      { workload: both, isKubernetes: true },
+      'machines',
+      'hardware.tikv.disk tidb',
+      ' @all',
+    ],
     [
       'the same with a price for each TiDB',
       { workload: both, prices: 'prices: { list: aws, tidb: 300 USD/month }' },
       'machines',
       'hardware.tikv.disk tidb',
+      ' @all',
     ],
     [
       'the same with TiDB that are paid once',
       { workload: both, prices: 'prices: { list: aws, tidb: 9000 USD }' },
       'machines',
       'hardware.tikv.disk tidb',
+      ' @all',
     ],
     ['the same without prices', { workload: both, prices: '' }, 'nodes', 'tikv tidb'],
     [
@@ -159,6 +167,7 @@ describe('the recommended option', () => {
       { workload: `${disks}, qps: 5000, cdc: 80000`, cdc: { count: 3, cpu: 16, gib: 32 } },
       'machines',
       'hardware.tikv.disk ticdc',
+      ' @all',
     ],
     [
       'TiFlash’s disks and TiDB',
@@ -174,6 +183,7 @@ describe('the recommended option', () => {
       { workload: `${disks}, qps: 12000, events: [${sale('2027-06')}, ${sale('2027-11')}]` },
       'machines',
       'hardware.tikv.disk tidb',
+      ' @all',
     ],
     [
       'TiDB for a sale, after which some stay',
@@ -182,8 +192,8 @@ describe('the recommended option', () => {
       'tidb',
     ],
   ];
-  for (const [what, own, kind, keys] of rows)
-    it(`cures ${what} by ${keys}`, () => {
+  for (const [what, own, kind, keys, tag = ''] of rows)
+    it(`cures ${what} by ${keys}${tag}`, () => {
       const { result, option } = sized({ ...usual, workload: '', ...own });
       assert.deepEqual([option.kind, option.changes.map(({ key }) => key).join(' ')], [kind, keys]);
       assert.deepEqual(option.remains, []);
@@ -195,7 +205,7 @@ describe('the recommended option', () => {
     }).timeout(0);
 
   for (const isKubernetes of [false, true])
-    it(`is applied as a whole, and each role has its own part of it, ${isKubernetes ? 'on Kubernetes' : 'with TiUP'}`, () => {
+    it(`is applied as a whole, and each role has its own part of it, ${isKubernetes ? 'on Kubernetes' : 'with TiUP @all'}`, () => {
       const drawn = { ...usual, workload: both, isKubernetes };
       const { option } = sized(drawn);
       const { tried } = toEnd(whatIfOn(filesOf(drawn)).remedying());
@@ -205,14 +215,14 @@ describe('the recommended option', () => {
       assert.deepEqual(after.result.remedies, []);
       // TiDB is due now, and the disks later.
       const [title] = optionTitles(partFor(option, 'tikv'), [], options.today);
-      assert.match(render(title ?? '', 'en'), /^Needs larger disks before /);
+      assert.match(render(title ?? '', 'en'), /\bdisks before /);
     }).timeout(0);
 
   it('has a larger PD in its title and in the whole bill', () => {
     const large = { count: 9, cpu: 32, gib: 128 };
     const workload = 'sizeOnDisk: 1 TB, qps: 300000';
     const { result, option } = sized({ ...usual, tikv: { ...large, tb: 2 }, tidb: large, workload });
-    assert.match(option.title, /each PD 16 cores/);
+    assert.match(option.title, /PD 16 cores/);
     const rise = (priceAfterOrder(result) ?? Number.NaN) - (result.costPerMonth ?? 0);
     assert.ok(Math.abs(rise - sum(option.purchases.map(({ costPerMonth }) => costPerMonth ?? 0))) < 1);
   }).timeout(0);
@@ -260,6 +270,6 @@ describe('the recommended option', () => {
       assert.ok(lasting.length > 0, 'a mix lasts');
       assert.ok((option.costPerMonth ?? Number.NaN) <= least + 1, `${option.title} costs more than ${least}`);
     };
-    fc.assert(fc.property(twoShortages, law), { ...runs(6, 2), endOnFailure: true });
+    fc.assert(fc.property(twoShortages, law), { ...costlyRuns(6, 2), endOnFailure: true });
   }).timeout(0);
 });

@@ -83,11 +83,11 @@ ${sets.join('\n')}`;
 
 describe('objectives.repair', () => {
   const fail = 'machine=10.0.1.11';
-  for (const [repair, mark] of [
+  for (const [repair, mark, tag = ''] of [
     ['in-place', 'warning'],
-    ['replace', 'ok'],
+    ['replace', 'ok', ' @all'],
   ] as const)
-    it(`${repair} gives the mark ${mark} in every command`, () => {
+    it(`${repair} gives the mark ${mark} in every command${tag}`, () => {
       const files = planWith('', repair);
       const answers = [size(files), survive(files), simulate(files, { fail }), why(files, { fail })];
       assert.deepEqual(

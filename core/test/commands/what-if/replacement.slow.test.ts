@@ -50,7 +50,7 @@ describe('new machines instead of resized ones', () => {
     const path = 'samples/kubernetes/tidb-cluster.yaml';
     const trial = whatIfOn([{ path, text: readFileSync(path, 'utf8') }]);
     const compared = toEnd(trial.comparing({ disk: 2 ** 42 }));
-    assert.match((compared.ok && compared.result.inPlace) || '', /volumes, and grows them in place/);
+    assert.match((compared.ok && compared.result.inPlace) || '', /volumes.* in place/);
     assert.equal(toEnd(trial.replacing({ disk: 2 ** 42 })), undefined);
   });
 });

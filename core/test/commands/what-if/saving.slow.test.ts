@@ -25,18 +25,24 @@ function sized(files: readonly InputFile[]) {
 
 describe('the saving', () => {
   // A lost store needs a second one in its isolated zone, or else a fourth one anywhere.
-  const rows: [string, InputFile[], string[]][] = [
-    ['no labels', cluster({ tikv: [8], levels: [], isolation: undefined }), ['remove 4 tikv']],
+  const rows: [string, InputFile[], string[], string?][] = [
+    ['no labels', cluster({ tikv: [8], levels: [], isolation: undefined }), ['remove 4 tikv'], ' @all'],
     ['two stores in each isolated zone', cluster({ tikv: [2, 2, 2] }), []],
-    ['isolated zones', cluster({}), ['remove 6 tikv']],
+    ['isolated zones', cluster({}), ['remove 6 tikv'], ' @all'],
     ['unequal zones', cluster({ tikv: [6, 3, 3] }), ['remove 6 tikv']],
     ['one spare machine in seven', cluster({ tikv: [3, 2, 2] }), []],
     ['two spare machines in eight', cluster({ tikv: [3, 3, 2] }), ['remove 2 tikv']],
-    ['shared machines', cluster({ isShared: true, plan: idle.replace('64', '256') }), ['remove 6 tikv']],
+    [
+      'shared machines',
+      cluster({ isShared: true, plan: idle.replace('64', '256') }),
+      ['remove 6 tikv'],
+      ' @all',
+    ],
     [
       'two stores on a machine',
       cluster({ storesPerMachine: 2, plan: idle.replace('64', '128') }),
       ['remove 9 tikv'],
+      ' @all',
     ],
     [
       'a manifest',
@@ -47,8 +53,8 @@ describe('the saving', () => {
       ['remove 5 tikv', 'remove 5 tidb'],
     ],
   ];
-  for (const [title, files, edits] of rows)
-    it(`is ${edits.join(' and ') || 'null'} for ${title}, and leaves a ✓ and nothing more to save`, () => {
+  for (const [title, files, edits, tag = ''] of rows)
+    it(`is ${edits.join(' and ') || 'null'} for ${title}, and leaves a ✓ and nothing more to save${tag}`, () => {
       assert.deepEqual(sized(files).saving?.edits ?? [], edits);
       const after = sized(edited(files, ...edits));
       assert.deepEqual([after.outcome.status, after.saving], ['ok', null]);

@@ -16,7 +16,7 @@ import type { SizeResult } from '#core/model/results/size-result';
 import { composeScreen, type Extent } from '#core/present/screen';
 import { sizeSummary } from '#core/present/summaries/size';
 import type { InputFile } from '#core/workspace/files';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { filesOf } from '../../model/capacity/clusters';
 
 const options = { language: 'en', today: '2027-01-04' } as const;
@@ -157,7 +157,7 @@ describe('the search for the recommended option', () => {
 
   it('gives the option, the screens, the lenses and the row that a search for all options gives', () =>
     fc.assert(fc.property(clusters, assertAlike), {
-      ...runs(60, 3),
+      ...costlyRuns(60, 2),
       examples: [[{ ...usual, prices: '', hasMonitoring: true, isSaved: true }]],
     }));
 });

@@ -9,8 +9,8 @@ import { whatIfOn } from './tried';
 describe('What if', () => runFixtures('core/test/commands/what-if/testdata', commands));
 
 describe('every step of the slider for data is the present value once it is applied', () => {
-  for (const data of ['1 TB', '1 TiB'])
-    it(`around ${data}`, () => {
+  for (const [data, tag = ''] of [['1 TB', ' @all'], ['1 TiB']] as const)
+    it(`around ${data}${tag}`, () => {
       const files = [
         { path: 'topology.yaml', text: zoned(3, 1) },
         { path: 'topology.plan.yaml', text: `workload:\n  data: ${data}\n` },
