@@ -52,11 +52,11 @@ describe('the lines of edit-config', () => {
       assert.deepEqual(linesIn(rollbackOf(book)).map(shortened), back);
     });
 
-  for (const [spelling, path] of [
+  for (const [spelling, path, tier = ''] of [
     ['server.labels: { $1 }', 'server.labels > disk'],
-    ['server: { labels: { $1 } }', 'server > labels > disk'],
+    ['server: { labels: { $1 } }', 'server > labels > disk', ' @all'],
   ] as const)
-    it(`name only the label that changes, as ${path}`, () => {
+    it(`name only the label that changes, as ${path}${tier}`, () => {
       const spelled = (text: string) => text.replace(/server\.labels: \{ (.*) \}/g, spelling);
       const linesTo = (today: string, wanted: string) => [
         ...new Set(linesIn(commandsOf(runbookOf(spelled(today), wanted))).map(shortened)),

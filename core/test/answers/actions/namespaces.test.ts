@@ -31,11 +31,11 @@ describe('commands for a TidbCluster that joins from another namespace', () => {
     });
   }
 
-  for (const [name, from, to] of [
+  for (const [name, from, to, tier = ''] of [
     ['extra', stores, `${stores}, tidb: { replicas: 1 }`],
-    ['shop', `${stores}, tidb: { replicas: 2 }`, `${stores}, tidb: { replicas: 3 }`],
+    ['shop', `${stores}, tidb: { replicas: 2 }`, `${stores}, tidb: { replicas: 3 }`, ' @all'],
   ] as const)
-    it(`add and remove a TiDB of west/${name} there`, () => {
+    it(`add and remove a TiDB of west/${name} there${tier}`, () => {
       const [fewer, more] = [joined(name, from), joined(name, to)];
       for (const book of [runbookOf(fewer, more), runbookOf(more, fewer)]) {
         const changes = [...commandsOf(book), ...rollbackOf(book)].filter((one) =>

@@ -7,9 +7,9 @@ import { describedIn } from '../../generate/reshape/clusters';
 import { size } from '../../lazy-size/library';
 
 /** Three zones of three stores. A store's replicas must stay in its zone, so a repair needs a fill of 74 % × 2/3. */
-function filesOf(plan: string, isolation = 'zone') {
+function filesOf(plan: string, isolation = 'zone', perZone = 3) {
   return [
-    { path: 'a.yaml', text: zoned(3, 3, { 'replication.isolation-level': isolation }) },
+    { path: 'a.yaml', text: zoned(3, perZone, { 'replication.isolation-level': isolation }) },
     { path: 'a.plan.yaml', text: `version: v8.5.1\n${plan}\n` },
   ];
 }
@@ -24,25 +24,25 @@ const filled = (percent: number) => `observed: { storeUsed: ${percent} % }`;
 const disks = (size: string) => `hardware: { tikv: { disk: ${size} } }`;
 
 describe('disks of which only the fill or only the size is known', () => {
-  for (const [plan, mark, passesRequire] of [
+  for (const [plan, mark, passesRequire, tier = ''] of [
     [filled(49), '✓', true],
     [filled(51), '▲', true],
-    [`${filled(54)}\nobjectives: { repair: replace }`, '✓', true],
+    [`${filled(54)}\nobjectives: { repair: replace }`, '✓', true, ' @all'],
     // Three stores have joined since, so the disks are 72 % × 6/9 full.
-    ['observed: { storeUsed: 72 %, nodes: { tikv: 6 } }', '✓', true],
+    ['observed: { storeUsed: 72 %, nodes: { tikv: 6 } }', '✓', true, ' @all'],
     // A third replica was added since, so they are 40 % × 3/2 full.
     ['observed: { storeUsed: 40 %, replicas: 2 }', '▲', true],
     // PD stops at 80 %, of which ext4 reserves 5. TiKV stops at 95 %.
-    [`${filled(73)}\nobjectives: { repair: replace }`, '✓', true],
+    [`${filled(73)}\nobjectives: { repair: replace }`, '✓', true, ' @all'],
     [`${filled(77)}\nobjectives: { repair: replace }`, '▲', true],
-    [filled(81), '▲', true],
+    [filled(81), '▲', true, ' @all'],
     [filled(96), '✕', false],
     // The reserve and its placeholder file take 5 + 1 GiB.
     [disks('6 GiB'), '?', false],
     [`${disks('6 GiB')}\nworkload: { sizeOnDisk: 1 MB }`, '✕', false],
-    [disks('7 GiB'), '✓', true],
+    [disks('7 GiB'), '✓', true, ' @all'],
   ] as const)
-    it(`get ${mark} with ${JSON.stringify(plan)}`, () => {
+    it(`get ${mark} with ${JSON.stringify(plan)}${tier}`, () => {
       const answer = survive(filesOf(plan), { require: 'zone' });
       assert.ok(answer.ok);
       assert.equal(statusMarks[answer.result.outcome.status], mark);
@@ -50,12 +50,12 @@ describe('disks of which only the fill or only the size is known', () => {
       assert.equal(statusMarks[simulated(plan, 'host=z1h2').status], mark);
     });
 
-  for (const [percent, mark, cell] of [
-    [49, '✓', 'automatic'],
+  for (const [percent, mark, cell, tier = ''] of [
+    [49, '✓', 'automatic', ' @all'],
     [51, '▲', 'no room'],
-    [81, '▲', 'no room'],
+    [81, '▲', 'no room', ' @all'],
   ] as const)
-    it(`get ${mark} at ${percent} % from why, and in the table of survive`, () => {
+    it(`get ${mark} at ${percent} % from why, and in the table of survive${tier}`, () => {
       const files = filesOf(filled(percent));
       const [explained, survived] = [why(files, { fail: 'host=z1h2' }), survive(files)];
       assert.ok(explained.ok && survived.ok);
@@ -95,29 +95,28 @@ describe('disks of which only the fill or only the size is known', () => {
 
 describe('disks that are low on space only with the reserve of ext4', () => {
   // PD stops at 80 %, of which ext4 reserves 5. The plan keeps no room for a repair, so only the fill can give a mark.
-  for (const [percent, observed, mark] of [
-    [74, '', '✓'],
-    [76, '', '▲'],
-    [79, '', '▲'],
-    [79, ', otherFiles: 0', '✓'],
+  for (const [percent, observed, hardware, mark, tier = ''] of [
+    [74, '', '', '✓'],
+    [76, '', '', '▲'],
+    [76, '', disks('1 TB'), '▲'],
+    [79, ', otherFiles: 0', disks('1 TB'), '✓', ' @all'],
     // TiKV refuses writes from 95 % on, and an assumed reserve does not prove that.
-    [92, '', '▲'],
+    [92, '', '', '▲', ' @all'],
   ] as const)
-    for (const hardware of ['', disks('1 TB')])
-      it(`get ${mark} at ${percent} %${observed} from survive and simulate, ${hardware ? 'with' : 'without'} a size`, () => {
-        const plan = `observed: { storeUsed: ${percent} %${observed} }\nobjectives: { repair: replace }\n${hardware}`;
-        const survived = survive(filesOf(plan));
-        assert.ok(survived.ok);
-        const outcomes = [
-          survived.result.outcome,
-          simulated(plan, 'zone=z1'),
-          simulated(plan, 'pd=10.0.1.1:2379'),
-        ];
-        assert.deepEqual(
-          outcomes.map(({ status }) => statusMarks[status]),
-          [mark, mark, mark],
-        );
-      });
+    it(`get ${mark} at ${percent} %${observed} from survive and simulate, ${hardware ? 'with' : 'without'} a size${tier}`, () => {
+      const plan = `observed: { storeUsed: ${percent} %${observed} }\nobjectives: { repair: replace }\n${hardware}`;
+      const survived = survive(filesOf(plan));
+      assert.ok(survived.ok);
+      const outcomes = [
+        survived.result.outcome,
+        simulated(plan, 'zone=z1'),
+        simulated(plan, 'pd=10.0.1.1:2379'),
+      ];
+      assert.deepEqual(
+        outcomes.map(({ status }) => statusMarks[status]),
+        [mark, mark, mark],
+      );
+    });
 
   it('have the stated fill in why, where PD gives them no replica', () => {
     const files = filesOf(`${filled(77)}\n${disks('1 TB')}`);
@@ -136,7 +135,7 @@ describe('disks that are nearly full', () => {
     [96, true],
   ] as const)
     it(`${isRefusing ? 'keep' : 'do not keep'} an upgrade at ${percent} % from promising service`, () => {
-      const today = filesOf(filled(percent));
+      const today = filesOf(filled(percent), 'zone', 1);
       const answer = change(
         today,
         today.map(({ path, text }) => ({ path, text: text.replace('v8.5.1', 'v8.5.2') })),

@@ -45,20 +45,20 @@ ${rest}`,
 
   // A query takes about 1.3 ms, and 0.42 ms at the low end. All TiDB have 48 cores, and two have 32.
   const rows: readonly (readonly [string, InputFile[], OutcomeStatus, safety: string, isGuess: boolean])[] = [
-    ['15,000 QPS need 63 % after a loss', apart('qps: 15000'), 'ok', 'safe', false],
+    ['15,000 QPS need 63 % after a loss @all', apart('qps: 15000'), 'ok', 'safe', false],
     ['31,000 QPS need 129 % after a loss, or 41 %', apart('qps: 31000'), 'warning', 'safe', true],
     ['45,000 QPS need 125 % with all up, or 39 %', apart('qps: 45000'), 'unknown', 'unknown', true],
     ['90,000 QPS need 118 % after a loss at the low end', apart('qps: 90000'), 'failed', 'unsafe', false],
-    ['a stated cost is no guess', apart('qps: 31000, costPerQuery: heavy'), 'failed', 'unsafe', false],
+    ['a stated cost is no guess @all', apart('qps: 31000, costPerQuery: heavy'), 'failed', 'unsafe', false],
     [
-      'a measured 85 % becomes 128 %',
+      'a measured 85 % becomes 128 % @all',
       apart('qps: 31000', 'observed: { tidbCpu: 85 % }'),
       'failed',
       'unsafe',
       false,
     ],
     [
-      'a formula is no guess',
+      'a formula is no guess @all',
       apart('qps: 31000', 'formulas: { tidb_query_factor: 3.2 }'),
       'failed',
       'unsafe',
@@ -79,7 +79,8 @@ ${rest}`,
     });
 
   it('keeps the order and the overload that the middle gives', () => {
-    const { survived, sized } = answersOf(apart('qps: 31000'), '10.0.2.1');
+    const files = apart('qps: 31000');
+    const [survived, sized] = [resultOf(survive(files, { language })), resultOf(size(files, { language }))];
     // 41 cores at 80 % of 16 cores need 4 TiDB, and one more may fail.
     assert.equal(sized.needs.find(({ component }) => component === 'tidb')?.count.mid, 5);
     assert.ok(sized.remedies.length > 0);
@@ -90,8 +91,12 @@ ${rest}`,
     assert.ok(overloaded.length > 0 && overloaded.every(({ service }) => service.ok));
   });
 
-  for (const objective of ['survive: host', 'headroom: 20 %', 'rto: 60 s'])
-    it(`is named before the order in the finding, and fails no objective such as ${objective}`, () => {
+  for (const [objective, tier = ''] of [
+    ['survive: host'],
+    ['headroom: 20 %', ' @all'],
+    ['rto: 60 s', ' @all'],
+  ] as const)
+    it(`is named before the order in the finding, and fails no objective such as ${objective}${tier}`, () => {
       const files = apart('qps: 31000', `objectives: { ${objective} }`);
       const [finding, other] = resultOf(check(files, { language }))
         .files.flatMap(({ findings }) => findings)
@@ -131,18 +136,23 @@ hardware: { default: { cpu: 32, memory: 256 GiB, disk: 1 TB } }`,
     );
 
   // PD stops at 80 %, of which ext4 reserves 5, and TiKV refuses writes at 95 %. The guess is over a tenth of a disk.
-  const rows: readonly (readonly [string, size: OutcomeStatus, survive: OutcomeStatus, isGuess: boolean])[] =
-    [
-      ['storeUsed: 40 %', 'ok', 'ok', false],
-      ['storeUsed: 72 %', 'warning', 'warning', true],
-      ['storeUsed: 90 %', 'failed', 'warning', false],
-      ['storeUsed: 98 %', 'failed', 'failed', false],
-      ['storeUsed: 76 %, otherFiles: 0 GB', 'ok', 'ok', false],
-      ['storeUsed: 76 %, otherFiles: 220 GB', 'failed', 'failed', false],
-    ];
+  const rows: readonly (readonly [
+    string,
+    size: OutcomeStatus,
+    survive: OutcomeStatus,
+    isGuess: boolean,
+    tier?: string,
+  ])[] = [
+    ['storeUsed: 40 %', 'ok', 'ok', false, ' @all'],
+    ['storeUsed: 72 %', 'warning', 'warning', true],
+    ['storeUsed: 90 %', 'failed', 'warning', false],
+    ['storeUsed: 98 %', 'failed', 'failed', false, ' @all'],
+    ['storeUsed: 76 %, otherFiles: 0 GB', 'ok', 'ok', false, ' @all'],
+    ['storeUsed: 76 %, otherFiles: 220 GB', 'failed', 'failed', false, ' @all'],
+  ];
 
-  for (const [observed, sizeStatus, surviveStatus, isGuess] of rows)
-    it(`gives ${sizeStatus} in size and ${surviveStatus} in survive for ${observed}`, () => {
+  for (const [observed, sizeStatus, surviveStatus, isGuess, tier = ''] of rows)
+    it(`gives ${sizeStatus} in size and ${surviveStatus} in survive for ${observed}${tier}`, () => {
       const { survived, simulated, sized } = answersOf(shared(observed), '10.0.1.1');
       const outcomes = [sized, survived, simulated].map(({ outcome }) => outcome);
       assert.deepEqual(

@@ -67,11 +67,11 @@ describe('the room for a repair', () => {
 
   // Two stores in each zone. After a loss one holds all 700 GB, and a TiDB takes 130 GB of the usable 800.
   const neighbours = [
-    ['TiDB on machines of its own', apart.tidb, '✓ automatic', 'enough, no finding'],
+    ['TiDB on machines of its own', apart.tidb, '✓ automatic', 'enough, no finding', ' @all'],
     ['TiDB beside the other store of the zone', ['10.0.1.2', '10.0.8.1'], '▲ no room', 'short, warning'],
   ] as const;
-  for (const [name, tidb, word, room] of neighbours)
-    it(`${name}: ${word}`, () => {
+  for (const [name, tidb, word, room, tier = ''] of neighbours)
+    it(`${name}: ${word}${tier}`, () => {
       const pdConfig = ['replication.isolation-level: zone'];
       const files = filesOf(
         exampleTopology({ levels: 'zone', pdConfig, tikv: grid(byZone, 3, 2), ...apart, tidb }),

@@ -53,11 +53,11 @@ describe('TiFlash on S3', () => {
     });
   }
 
-  for (const [title, request] of [
+  for (const [title, request, tier = ''] of [
     ['a repair', { fail: 'machine=10.0.1.1' }],
-    ['a day of writes', { writes: true, untilMs: 86_400_000 }],
+    ['a day of writes', { writes: true, untilMs: 86_400_000 }, ' @all'],
   ] as const) {
-    it(`keeps on a Write Node only what size counts, before and after ${title}`, () => {
+    it(`keeps on a Write Node only what size counts, before and after ${title}${tier}`, () => {
       const files = filesOf('');
       const budget = resultOf(size(files, options)).budgetsToday.find(
         ({ scope }) => scope === '10.0.1.1:9000',

@@ -8,14 +8,21 @@ describe('a failure keeps its marks in a longer scenario', () => {
   const tooFewZones = { zones: [3, 3, 3], replicas: 5, isolation: true, fill: 0.2 } as const;
   const rows = [
     ['a full store refuses writes', full, { healsMs: 600_000 }, 'quorums', 'failed'],
-    ['a full store refuses writes', full, { writes: true }, 'quorums', 'failed'],
+    ['a full store refuses writes', full, { writes: true, untilMs: 600_000 }, 'quorums', 'failed'],
     ['isolation-level stops the repair', tooFewZones, { writes: true }, 'repair', 'warning'],
-    ['six stores at 70 % would become five at 84 %', { fill: 0.7 }, { writes: true }, 'repair', 'warning'],
+    [
+      'six stores at 70 % would become five at 84 %',
+      { fill: 0.7 },
+      { writes: true },
+      'repair',
+      'warning',
+      ' @all',
+    ],
     ['a repair ends at PD’s limit', { fill: 0.45 }, { writes: true, untilMs: 86_400_000 }, 'load', undefined],
     ['the store is back before the repair', { fill: 0.7 }, { healsMs: 600_000 }, 'repair', undefined],
   ] as const;
-  for (const [name, parts, request, condition, mark] of rows)
-    it(`${name}, with ${Object.keys(request)}`, () => {
+  for (const [name, parts, request, condition, mark, tier = ''] of rows)
+    it(`${name}, with ${Object.keys(request)}${tier}`, () => {
       const answer = simulate(filesOf({ ...usual, ...parts }), {
         fail: 'host=kv1-10',
         untilMs: 3_600_000,

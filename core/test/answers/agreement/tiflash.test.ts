@@ -41,12 +41,12 @@ describe('survive and simulate on the repair of TiFlash replicas', () => {
   const blocked = /TiFlash waits until (?:the )?(?:zone|machine)/;
   const rows = [
     ['the only node', [1], 1, '2 TB', 'zone=z1', blocked, blocked],
-    ['a zone without TiFlash', [1], 1, '2 TB', 'zone=z2', /automatic/, /done after/],
-    ['one of two nodes, two replicas', [1, 2], 2, '2 TB', 'machine=10.0.9.1', blocked, blocked],
+    ['a zone without TiFlash @all', [1], 1, '2 TB', 'zone=z2', /automatic/, /done after/],
+    ['one of two nodes, two replicas @all', [1, 2], 2, '2 TB', 'machine=10.0.9.1', blocked, blocked],
     ['one of two nodes, one replica', [1, 2], 1, '2 TB', 'machine=10.0.9.1', /automatic/, /done after/],
     ['the same with small disks', [1, 2], 1, '40 GB', 'machine=10.0.9.1', /▲ no room/, /no room/],
     ['nodes of unknown location', [0, 0], 2, '2 TB', 'zone=z1', /unknown for TiFlash/, /done after/],
-    ['no table has replicas', [1], 0, '2 TB', 'zone=z1', /automatic/, /done after/],
+    ['no table has replicas @all', [1], 0, '2 TB', 'zone=z1', /automatic/, /done after/],
   ] as const;
   for (const [name, zones, replicas, disk, fail, inTable, inSimulation] of rows)
     it(name, () => {

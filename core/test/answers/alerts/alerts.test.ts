@@ -115,12 +115,12 @@ describe('alerts', () => {
       }
     });
 
-  for (const [name, key, component] of [
+  for (const [name, key, component, tier = ''] of [
     ['DiskLimit', 'storeUsed', 'tikv'],
     ['TiDBCpuLimit', 'tidbCpu', 'tidb'],
-    ['TiKVCpuLimit', 'tikvCpu', 'tikv'],
+    ['TiKVCpuLimit', 'tikvCpu', 'tikv', ' @all'],
   ] as const)
-    it(`sets ${name} where size begins to ask for nodes`, () => {
+    it(`sets ${name} where size begins to ask for nodes${tier}`, () => {
       const at = (share: number) =>
         planned(`workload: { qps: 3000 }\nobserved: { ${key}: ${100 * share} % }`);
       // `size` adds the placeholder file and ext4's reserve to a stated fill.

@@ -8,7 +8,7 @@ import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';
 import type { Json } from '#core/base/text/json/value';
 import { runbookRequest } from '#core/commands/change';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { filesOf, type Generation, type Manifests, objectsOf, v1, v2, yamlOf } from './manifest-pairs';
 import { opened } from './written';
 
@@ -49,7 +49,7 @@ const pods = (key: string, spec: Json): Manifests => ({ [key]: { spec: { templat
 
 describe('the commands for manifests', () => {
   type Edit = string | Manifests;
-  const rows: readonly (readonly [Generation, from: Edit, to: Edit, RegExp])[] = [
+  const rows: readonly (readonly [Generation, from: Edit, to: Edit, RegExp, tier?: string])[] = [
     [
       v1,
       {},
@@ -65,12 +65,13 @@ describe('the commands for manifests', () => {
       tc({ tiflash: { requests: { storage: '8Gi' } } }),
       tc({ tiflash: { requests: { storage: '4Gi' } } }),
       /^[^;]*"4Gi"[^;]*; UNDO [^;]*"8Gi"[^;]*$/,
+      ' @all',
     ],
-    [v1, {}, 'store label', /patch .*nvme.*UNDO/],
+    [v1, {}, 'store label', /patch .*nvme.*UNDO/, ' @all'],
     [v1, {}, 'metadata', /\{"metadata":\{"labels":\{"team":"db"\}.*UNDO .*"team":null/],
-    [v1, {}, 'TiCDC without Pods', /^[^;]*"ticdc":\{"replicas":0\}[^;]*; UNDO [^;]*"ticdc":null/],
+    [v1, {}, 'TiCDC without Pods', /^[^;]*"ticdc":\{"replicas":0\}[^;]*; UNDO [^;]*"ticdc":null/, ' @all'],
     [v1, {}, 'first TiCDC', /UNDO [^;]*"replicas":0[^;]*; UNDO kubectl wait[^;]*; UNDO [^;]*"ticdc":null/],
-    [v1, {}, 'TiFlash to zero with new requests', /"replicas":0.*"requests":\{"cpu":"4"/],
+    [v1, {}, 'TiFlash to zero with new requests', /"replicas":0.*"requests":\{"cpu":"4"/, ' @all'],
     [v1, {}, 'no TiFlash', /"replicas":0.*"tiflash":null.*delete .*pvc.*LOST The volume claims/],
     [v1, {}, 'larger volume', /^[^;]*2Ti[^;]*; LOST The volumes/],
     [v1, {}, 'upgrade', /^[^;]*v8.5.1[^;]*; LOST /],
@@ -81,6 +82,7 @@ describe('the commands for manifests', () => {
       'second TidbCluster',
       { ...v1.planned['second TidbCluster'], ...tc({ timezone: 'CET' }) },
       /^(?!.*big)/,
+      ' @all',
     ],
     [v1, {}, 'monitor', /kubectl apply[^;]*TidbMonitor[^;]*; UNDO kubectl delete -n shop tidbmonitor watch$/],
     [v1, 'monitor', {}, /^kubectl delete -n shop tidbmonitor watch ; LOST /],
@@ -96,8 +98,15 @@ describe('the commands for manifests', () => {
       tc({ affinity: inZones('a', 'b') }),
       tc({ affinity: inZones('a', 'c') }),
       /RISK .*volumes of PD, TiKV, TiFlash, so the Pods are replaced/,
+      ' @all',
     ],
-    [v1, tc({ affinity: inZones('a') }), tc({ affinity: inZones('a', 'c') }), /the Pods are replaced/],
+    [
+      v1,
+      tc({ affinity: inZones('a') }),
+      tc({ affinity: inZones('a', 'c') }),
+      /the Pods are replaced/,
+      ' @all',
+    ],
     [
       v1,
       {},
@@ -107,7 +116,7 @@ describe('the commands for manifests', () => {
     [v1, {}, tc({ tidb: { nodeSelector: { [zone]: 'a' } } }), /^kubectl patch.*RISK nodeSelector decides/],
     [v2, {}, 'setting without a reload', /; [^;]*\{template: \{metadata: \{annotations: /],
     [v2, {}, 'policies', /^kubectl patch -n shop cluster (?!.*restartedAt)/],
-    [v2, {}, 'more PD', /^kubectl patch[^;]*"replicas":5/],
+    [v2, {}, 'more PD', /^kubectl patch[^;]*"replicas":5/, ' @all'],
     [v2, { 'PDGroup pd': { spec: { bootstrapped: true } } }, 'more PD', /^kubectl(?!.*bootstrapped)/],
     [v2, { 'PDGroup pd': { spec: { bootstrapped: false } } }, 'more PD', /^refused: .*bootstrapped/],
     [v2, {}, pods('PDGroup pd', { mode: 'ms' }), /^refused: .*only when the PDGroup is created/],
@@ -138,15 +147,15 @@ describe('the commands for manifests', () => {
       /^refused: .*find each other by/,
     ],
     [v1, {}, tc({ tikv: { dataSubDir: 'kv' } }), /^refused: .*files depend on tikv\.dataSubDir/],
-    [v1, {}, tc({ clusterDomain: 'cluster.local' }), /^refused: .*find each other by clusterDomain/],
+    [v1, {}, tc({ clusterDomain: 'cluster.local' }), /^refused: .*find each other by clusterDomain/, ' @all'],
     ...[v1, v2].flatMap((one) =>
       Object.values(one.unknown).map((edit) => [one, {}, edit, /^refused: Not planned: /] as const),
     ),
   ];
-  for (const [{ base, planned }, from, to, expected] of rows) {
+  for (const [{ base, planned }, from, to, expected, tier = ''] of rows) {
     const side = (edit: Edit) =>
       objectsOf(base, [typeof edit === 'string' ? (planned[edit] ?? assert.fail(edit)) : edit]);
-    it(`${JSON.stringify([from, to]).slice(0, 100)}: ${expected}`, () =>
+    it(`${JSON.stringify([from, to]).slice(0, 100)}: ${expected}${tier}`, () =>
       assert.match(summary(runbook(side(from), side(to))), expected));
   }
 });
@@ -187,18 +196,18 @@ describe('a live object', () => {
     annotations: { 'kubectl.kubernetes.io/last-applied-configuration': '{}' },
   };
   const restarted = { annotations: { 'tidb.pingcap.com/restartedAt': 'today' } };
-  const rows: readonly (readonly [Generation, Manifests])[] = [
+  const rows: readonly (readonly [Generation, Manifests, tier?: string])[] = [
     [v1, { 'TidbCluster orders': { metadata, status: { clusterID: '7' } } }],
-    [v1, tc({ imagePullPolicy: 'IfNotPresent', pd: { initWaitTime: 0, startTimeout: 30 } })],
+    [v1, tc({ imagePullPolicy: 'IfNotPresent', pd: { initWaitTime: 0, startTimeout: 30 } }), ' @all'],
     [v1, tc({ topologySpreadConstraints: [{ topologyKey: zone, maxSkew: 1 }], tidb: restarted })],
-    [v1, tc({ enablePVReclaim: false, tlsCluster: {}, tikv: { maxFailoverCount: 3 } })],
+    [v1, tc({ enablePVReclaim: false, tlsCluster: {}, tikv: { maxFailoverCount: 3 } }), ' @all'],
     [v1, tc({ tikv: { requests: { storage: '1024Gi' } } })],
     [v2, { 'PDGroup pd': { spec: { bootstrapped: true, features: ['FeatureModification'] } } }],
     [v2, pods('TiKVGroup kv', { updateStrategy: { config: 'Restart' }, server: { ports: {} } })],
-    [v2, { 'TiDBGroup db': { spec: { template: { metadata: restarted } } } }],
+    [v2, { 'TiDBGroup db': { spec: { template: { metadata: restarted } } } }, ' @all'],
   ];
-  for (const [{ base }, added] of rows)
-    it(`equals its file with ${JSON.stringify(added).slice(0, 110)}`, () => {
+  for (const [{ base }, added, tier = ''] of rows)
+    it(`equals its file with ${JSON.stringify(added).slice(0, 110)}${tier}`, () => {
       const [file, live] = [objectsOf(base, []), objectsOf(base, [added])];
       assert.deepEqual([runbook(live, file), runbook(file, live)].map(summary), ['', '']);
     });
@@ -214,7 +223,10 @@ describe('drawn pairs of manifests', () => {
         ),
       ),
     );
-  for (const [name, { base, planned, unknown }] of Object.entries({ v1, v2 })) {
+  for (const [name, { base, planned, unknown }, example] of [
+    ['v1', v1, ['new password', 'metadata']],
+    ['v2', v2, ['more PD', 'policies']],
+  ] as const) {
     it(`${name}: the actions lead to the new ones, and the rollback to the old ones unless it names a loss`, () => {
       const edits = fc
         .subarray(Object.keys(planned), { maxLength: 4 })
@@ -240,8 +252,10 @@ describe('drawn pairs of manifests', () => {
         if (book.steps.every(({ destroys }) => destroys.length === 0))
           assert.deepEqual(normal(end.objects.values()), normal(from));
       });
-      fc.assert(property, runs(100));
-      assert.ok(plans > runs(100).numRuns / 4, `only ${plans} pairs have a plan`);
+      const wanted = example.map((one) => planned[one] ?? assert.fail(one));
+      const drawn = costlyRuns(100, 4);
+      fc.assert(property, { ...drawn, examples: [[[], wanted, {}]] });
+      assert.ok(plans > drawn.numRuns / 4, `only ${plans} pairs have a plan`);
     });
   }
 });

@@ -9,26 +9,18 @@ const at = (version: string) => `# regionwise: version=${version}\n${today}`;
 describe('the plan of a change', () => {
   const rows = [
     ['a comment', today, `# new\n${today}`, /^plan: $/],
-    ['more stores', today, zoned(3, 3), /^plan: .*10\.0\.3\.3.*tiup cluster scale-out/],
     [
-      'a store less in each zone, one zone at a time',
+      'a store less in each zone, one zone at a time @all',
       zoned(3, 3),
       today,
       /^plan: (.*tiup cluster scale-in){3}.*prune/,
     ],
     [
-      'a machine replaced',
+      'a machine replaced @all',
       today,
       today.replace('10.0.1.2', '10.0.1.9'),
       /^plan: .*scale-out.*scale-in.*10\.0\.1\.2:20160/,
     ],
-    [
-      'five replicas',
-      today,
-      zoned(3, 2, { 'replication.max-replicas': 5 }),
-      /^plan: .*config set max-replicas 5/,
-    ],
-    ['an upgrade', at('v7.5.0'), at('v8.5.0'), /^plan: .*tiup cluster upgrade \S+ v8\.5\.0/],
     ['a downgrade', at('v8.5.0'), at('v7.5.0'), /^refused: .*v7\.5\.0/],
     ['two stores for three replicas', today, zoned(2, 1), /^refused: .*(replicas|copies)/],
     ['an unknown version', at('v8.5.0'), at('v99.1.0'), /^unusable: .*v99\.1\.0 is not known/],

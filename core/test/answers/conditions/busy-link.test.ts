@@ -26,12 +26,12 @@ describe('a link after the loss of a zone', () => {
   // With all zones up, each of the 6 directions has 100 of the 600 Mbit/s. Two thirds of all requests cross a link. Without
   // z3, half of them do, and half of the replication remains. So each of the 2 directions has 150 to 225 Mbit/s.
   // biome-ignore format: a table
-  for (const [bandwidth, status, unsafe] of [
-    ['1 Gbit/s', 'ok', []],
+  for (const [bandwidth, status, unsafe, tier = ''] of [
+    ['1 Gbit/s', 'ok', [], ' @all'],
     ['140 Mbit/s', 'failed', ['zone=z3']],
-    ['50 Mbit/s', 'failed', ['zone=z3']],
+    ['50 Mbit/s', 'failed', ['zone=z3'], ' @all'],
   ] as const)
-    it(`is ${status} with ${bandwidth} in survive, simulate and maintenance`, () => {
+    it(`is ${status} with ${bandwidth} in survive, simulate and maintenance${tier}`, () => {
       const files = filesWith(bandwidth, stated);
       const survival = survive(files, { require: 'zone' });
       const simulation = simulate(files, { fail: 'zone=z3' });

@@ -126,7 +126,7 @@ describe('zones by subnet', () => {
       }
     });
 
-    it(`simulate the same as the confirmed zones for PD in the subnets ${pd}`, () => {
+    it(`simulate the same as the confirmed zones for PD in the subnets ${pd} @all`, () => {
       const guessed = open(pd);
       const firm = open(pd, guessed.confirmed());
       for (const more of [{}, { healsMs: 300_000 }, { how: 'partition' }] as const) {
@@ -200,20 +200,21 @@ describe('zones by subnet', () => {
 
 describe('a warning with zones by subnet', () => {
   it('stays in a headline that has to be shortened', () => {
-    const [ofSurvive] = headlines(open([1, 2, 3], usualPlan.replace('100 GB', '3.8 TB')));
-    assert.match(ofSurvive ?? '', /^\? Probably survives, but /);
+    const { described } = open([1, 2, 3], usualPlan.replace('100 GB', '3.8 TB'));
+    const { outcome } = toEnd(surviving(described, { language: 'en' }));
+    assert.match(formatOutcome(outcome), /^\? Probably survives, but /);
   });
 });
 
 describe('a change with zones by subnet', () => {
-  for (const [today, wanted, isRisky] of [
+  for (const [today, wanted, isRisky, tier = ''] of [
     ['123', '122', true],
-    ['123', '323', true],
-    ['123', '132', false],
-    ['122', '123', false],
-    ['122', '322', false],
+    ['123', '323', true, ' @all'],
+    ['123', '132', false, ' @all'],
+    ['122', '123', false, ' @all'],
+    ['122', '322', false, ' @all'],
   ] as const)
-    it(`names ${isRisky ? 'a' : 'no'} risk if PD moves from the subnets ${today} to ${wanted}`, () => {
+    it(`names ${isRisky ? 'a' : 'no'} risk if PD moves from the subnets ${today} to ${wanted}${tier}`, () => {
       const filesOf = (subnets: string) => open([...subnets].map(Number)).inputs;
       const result = given(change({ today: filesOf(today), wanted: filesOf(wanted) }, { language: 'en' }));
       assert.equal(/follow the subnets and zone z[23].* fails, PD/.test(result.risks.join()), isRisky);

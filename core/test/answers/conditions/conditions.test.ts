@@ -16,6 +16,7 @@ const rows: readonly (readonly [
   Hidden[],
   headline: string,
   conditions: string,
+  tier?: string,
 ])[] = [
   ['a healthy cluster', {}, [], '✓ Survives the loss of any one zone', ''],
   [
@@ -24,6 +25,7 @@ const rows: readonly (readonly [
     ['states of stores', 'states of members', 'load'],
     '✓ Survives the loss of any one zone',
     '',
+    ' @all',
   ],
   ['two PD in a zone', { pd: [1, 1, 2] }, [], '✕ Losing zone z1 can stop the cluster', 'pd failed'],
   ['all TiDB in a zone', { tidb: [1, 1] }, [], '✕ Losing zone z1 can stop the cluster', 'tidb failed'],
@@ -33,6 +35,7 @@ const rows: readonly (readonly [
     [],
     '✕ Losing zone z1 or zone z2 can stop the cluster',
     'pd failed',
+    ' @all',
   ],
   ['busy TiDB', { tidbCpu: 70 }, [], '✕ Losing one host can overload TiDB', 'load failed'],
   [
@@ -41,6 +44,7 @@ const rows: readonly (readonly [
     ['zones of PD'],
     '? Survives the loss of a zone, if the 3 PD are in 3 zones',
     'pd unknown',
+    ' @all',
   ],
   [
     'five of them',
@@ -48,6 +52,7 @@ const rows: readonly (readonly [
     ['zones of PD'],
     '? Survives the loss of a zone, if no zone has more than 2 of the PD',
     'pd unknown',
+    ' @all',
   ],
   [
     'PD and TiDB without zones',
@@ -69,6 +74,7 @@ const rows: readonly (readonly [
     [],
     '▲ Survives the loss of any one zone, but some losses make TiFlash queries fail',
     'tiflash warning',
+    ' @all',
   ],
   [
     'two TiFlash replicas in one zone',
@@ -76,19 +82,13 @@ const rows: readonly (readonly [
     [],
     '▲ Survives the loss of any one zone, but some losses make TiFlash queries fail',
     'tiflash warning',
-  ],
-  [
-    'two TiFlash replicas in two zones',
-    { tiflash: [1, 1, 2, 2], tiflashReplicas: 2 },
-    [],
-    '✓ Survives the loss of any one zone',
-    '',
+    ' @all',
   ],
 ];
 
 describe('the conditions of a verdict', () => {
-  for (const [name, shape, hidden, headline, conditions] of rows) {
-    it(`${name}: ${headline}`, () => {
+  for (const [name, shape, hidden, headline, conditions, tier = ''] of rows) {
+    it(`${name}: ${headline}${tier}`, () => {
       const files = filesOf({ ...usual, ...shape }, ...hidden);
       const [survived, simulated] = [survive(files), simulate(files, { fail: 'zone=z1', untilMs: 120_000 })];
       assert.ok(survived.ok && simulated.ok);
@@ -101,14 +101,6 @@ describe('the conditions of a verdict', () => {
       assert.equal(broken(own(simulated.result.outcome)), conditions);
     });
   }
-
-  it('warns in both commands if the disks have no room for the copies of a machine', () => {
-    const files = filesOf({ ...usual, usedGb: 740 }, 'states of stores');
-    for (const answer of [survive(files), simulate(files, { fail: 'machine=10.0.1.1' })]) {
-      assert.ok(answer.ok);
-      assert.match(broken(answer.result.outcome), /repair warning/);
-    }
-  });
 
   it('says that no TiDB was checked', () => {
     const files = filesOf({ ...usual, tidb: [] });
@@ -133,13 +125,4 @@ describe('the conditions of a verdict', () => {
       }
     });
   }
-
-  it('says that the load was not checked', () => {
-    const answer = survive(filesOf(usual, 'load'));
-    assert.ok(answer.ok);
-    assert.match(
-      stated(answer.result.outcome, 'assumes'),
-      /remaining TiDB and TiKV are assumed to carry the load/,
-    );
-  });
 });

@@ -32,21 +32,21 @@ describe('TiFlash queries without a zone, where the plan has two replicas', () =
     [1, 1, 2, 2],
     [1, 2, 3],
   ];
-  for (const [name, zones, more, expected] of [
+  for (const [name, zones, more, expected, tier = ''] of [
     ['no statement', pairs, [], 'ok, assumed'],
-    ['no statement, and a zone for each node', apart, [], 'ok'],
-    ['the zone', pairs, [statement('2 LOCATION LABELS "zone"')], 'ok'],
+    ['no statement, and a zone for each node', apart, [], 'ok', ' @all'],
+    ['the zone', pairs, [statement('2 LOCATION LABELS "zone"')], 'ok', ' @all'],
     ['no labels', pairs, [statement('2')], 'warning'],
-    ['no labels, and a zone for each node', apart, [statement('2')], 'ok'],
-    ['no labels, and more replicas than a zone has nodes', pairs, [statement('3')], 'ok'],
-    ['the host alone', pairs, [statement('2 LOCATION LABELS "host"')], 'warning'],
+    ['no labels, and a zone for each node', apart, [statement('2')], 'ok', ' @all'],
+    ['no labels, and more replicas than a zone has nodes', pairs, [statement('3')], 'ok', ' @all'],
+    ['the host alone', pairs, [statement('2 LOCATION LABELS "host"')], 'warning', ' @all'],
     ['the host before the zone', pairs, [statement('2 LOCATION LABELS "host", "zone"')], 'warning'],
     ['a label that no node has first', pairs, [statement('2 LOCATION LABELS "dc", "zone"')], 'ok'],
-    ['one replica', apart, [statement('1')], 'warning'],
+    ['one replica', apart, [statement('1')], 'warning', ' @all'],
     ['a dump without labels', pairs, [statement('2 LOCATION LABELS "zone"'), ruleDump(2, [])], 'warning'],
-    ['a dump with the zone', pairs, [statement('1'), ruleDump(2, ['zone'])], 'ok'],
+    ['a dump with the zone', pairs, [statement('1'), ruleDump(2, ['zone'])], 'ok', ' @all'],
   ] as const)
-    it(`${name}: ${expected}`, () => {
+    it(`${name}: ${expected}${tier}`, () => {
       const shape = { tikv: [1, 2, 3], pd: [1, 2, 3], tidb: [1, 2], tiflash: zones, tiflashReplicas: 2 };
       const files = [...filesOf(shape), ...more];
       for (const answer of [survive(files), simulate(files, { fail: 'zone=z1', untilMs: 120_000 })]) {

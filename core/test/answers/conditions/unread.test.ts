@@ -14,25 +14,25 @@ const answers = {
   size: (plan: string) => size(threeZones(plan)),
   survive: (plan: string) => survive(threeZones(plan)),
   simulate: (plan: string) => simulate(threeZones(plan), { fail: 'zone=z1' }),
-  change: (plan: string) => change(threeZones(plan), threeZones(plan, 3)),
+  change: (plan: string) => change(threeZones(plan, 1), threeZones(plan)),
 };
 
 describe('a figure that cannot be read', () => {
   const rows = [
     // good text, bad text, its line, the answers that cannot tell
     ['500 GB', '50 TB or more', 1, 'size survive simulate change'],
-    ['data:', 'storage:', 1, 'size survive simulate change'],
-    ['5000', '500,000', 1, 'size survive simulate change'],
-    ['5000', '500.000', 1, 'size survive simulate change'],
+    ['data:', 'storage:', 1, 'size survive simulate change', ' @all'],
+    ['5000', '500,000', 1, 'size survive simulate change', ' @all'],
+    ['5000', '500.000', 1, 'size survive simulate change', ' @all'],
     ['10 %/year', 'fast', 1, 'size'],
     ['5 min', 'soon', 2, 'simulate'],
-    ['20 %', '20', 2, 'size survive simulate change'],
-    ['64 GiB', '64', 3, 'size'],
-    ['3 TB', '3 TX', 3, 'size survive simulate change'],
-    ['2 USD/h', 'dear', 4, ''],
+    ['20 %', '20', 2, 'size survive simulate change', ' @all'],
+    ['64 GiB', '64', 3, 'size', ' @all'],
+    ['3 TB', '3 TX', 3, 'size survive simulate change', ' @all'],
+    ['2 USD/h', 'dear', 4, '', ' @all'],
   ] as const;
-  for (const [good, bad, line, expected] of rows)
-    it(`${bad} for ${good} leaves unknown: ${expected || 'no verdict'}`, () => {
+  for (const [good, bad, line, expected, tier = ''] of rows)
+    it(`${bad} for ${good} leaves unknown: ${expected || 'no verdict'}${tier}`, () => {
       const unknown = Object.entries(answers).flatMap(([name, ask]) => {
         const answer = ask(healthy.replace(good, bad));
         assert.ok(answer.ok);

@@ -125,18 +125,20 @@ describe('“Can I take this down now?”', () => {
 });
 
 describe('a failure', () => {
-  for (const [fail, companions, next] of [
+  for (const [fail, companions, next, tier = ''] of [
     [
       'host=c2',
       [],
       'Bring back store c2:20160. If that takes long, check that the other stores have room for the replicas that PD rebuilds.',
+      ' @all',
     ],
     ['host=a1,host=c1', [], 'Bring back PD on a1:2379 and c1:2379 to restore its majority.'],
-    ['zone=a', ['The changefeeds move to b2.'], 'Bring back zone a.'],
+    ['zone=a', ['The changefeeds move to b2.'], 'Bring back zone a.', ' @all'],
     [
       'zone=b,host=c2',
       ['You lose your metrics and alerts, because no Prometheus is left.'],
       'If the disks are intact, bring back store c2:20160 to restore the quorum.',
+      ' @all',
     ],
     [
       'host=a2,host=b2',
@@ -147,7 +149,7 @@ describe('a failure', () => {
       'If the disks are intact, bring back stores a2:20160 and b2:20160 to restore the quorum.',
     ],
   ] as const)
-    it(`of ${fail} has the judge’s headline, its companions, and only what is needed first`, () => {
+    it(`of ${fail} has the judge’s headline, its companions, and only what is needed first${tier}`, () => {
       const result = simulated(fail);
       const { described, domains } = opened(plain, fail);
       const early = lossOutcome(described, domains);

@@ -7,14 +7,21 @@ describe('the limit of six disks of 2 TB', () => {
   // PD keeps 20 % free, and the placeholder file takes 1 %. Unless the other files are stated, ext4 reserves 5 %.
   const rows = [
     ['the default', '', '', (0.74 * 5) / 6, '74 % × 5/6 = 61 %'],
-    ['no reserve', 'otherFiles: 0', '', (0.79 * 5) / 6, '79 % × 5/6 = 65 %'],
-    ['room for a zone', 'otherFiles: 0', 'rebuild: zone', (0.79 * 4) / 6, '79 % × 4/6 = 52 %'],
-    ['no room for a repair', 'otherFiles: 0', 'repair: replace', 0.79, 'the limit is 79 %'],
+    ['no reserve', 'otherFiles: 0', '', (0.79 * 5) / 6, '79 % × 5/6 = 65 %', ' @all'],
+    ['room for a zone', 'otherFiles: 0', 'rebuild: zone', (0.79 * 4) / 6, '79 % × 4/6 = 52 %', ' @all'],
+    ['no room for a repair', 'otherFiles: 0', 'repair: replace', 0.79, 'the limit is 79 %', ' @all'],
     ['other files', 'otherFiles: 200 GB', '', (0.69 * 5) / 6 + 0.1, 'of other files) × 5/6 + 10 % = 67 %'],
-    ['Regions that run short first', 'otherFiles: 0, regions: 90000', '', (0.79 * 5) / 6, '× 5/6 = 65 %'],
+    [
+      'Regions that run short first',
+      'otherFiles: 0, regions: 90000',
+      '',
+      (0.79 * 5) / 6,
+      '× 5/6 = 65 %',
+      ' @all',
+    ],
   ] as const;
-  for (const [title, observed, objectives, limit, sum] of rows)
-    it(`is the same in size, overview and alerts with ${title}`, () => {
+  for (const [title, observed, objectives, limit, sum, tier = ''] of rows)
+    it(`is the same in size, overview and alerts with ${title}${tier}`, () => {
       const plan = `workload: { sizeOnDisk: 3 TB }
 observed: { ${observed} }
 objectives: { ${objectives} }

@@ -1,6 +1,7 @@
 /** The size of the sample shows in no time, count or share. */
 
 import { strict as assert } from 'node:assert';
+import { once } from '#core/base/collections/remembered';
 import { type Outcome, simulate, survive } from '#core/index';
 import { evenLeaders } from '#core/simulator/pd/even-leaders';
 import { base, rackedFiles } from './racked';
@@ -16,10 +17,11 @@ describe('a repair that the return of the stores ends', () => {
   const repairAfter = (minutes: number) =>
     resultOf(simulate(rackedFiles(base), { fail: '10.0.1.11,10.0.1.12', healsMs: minutes * minute }))
       .repair ?? assert.fail();
+  const longRepair = once(() => repairAfter(300));
 
   for (const minutes of [31, 38, 45, 90])
     it(`lasts until they return after ${minutes} min, at the pace of a longer one`, () => {
-      const [repair, longer] = [repairAfter(minutes), repairAfter(300)];
+      const [repair, longer] = [repairAfter(minutes), longRepair()];
       assert.deepEqual([repair.endsMs, repair.endsByReturn], [minutes * minute, true]);
       const [pace, usual] = [repair, longer].map(
         ({ bytes, startsMs, endsMs }) => bytes / ((endsMs ?? 0) - (startsMs ?? 0)),
@@ -53,11 +55,11 @@ describe('the share in the headline of survive', () => {
     text: `CREATE PLACEMENT POLICY ${name} FOLLOWERS=4 LEADER_CONSTRAINTS="[+zone=z1]";\nALTER TABLE users PLACEMENT POLICY=${name};\n`,
   });
 
-  for (const [name, whose] of [
+  for (const [name, whose, tier = ''] of [
     ['p', 'the data under p'],
-    ['leaders_in_the_first_zone', 'one rule’s data'],
+    ['leaders_in_the_first_zone', 'one rule’s data', ' @all'],
   ] as const)
-    it(`is the largest of any zone, and is of ${whose}`, () => {
+    it(`is the largest of any zone, and is of ${whose}${tier}`, () => {
       const files = [...rackedFiles({ ...base, isSaved: false }), policy(name)];
       const { outcome, classes = [] } = resultOf(survive(files, { all: true }));
       const zones = classes.flatMap(

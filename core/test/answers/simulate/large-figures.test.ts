@@ -36,11 +36,11 @@ function simulated([text = '', plan = '']: readonly string[], fail: string) {
 
 describe('the large figures of a simulation', () => {
   const filled = 'workload: { sizeOnDisk: 360 GB }\nhardware: { tikv: { disk: 100 GB } }';
-  for (const [files, fail, index, wanted] of [
+  for (const [files, fail, index, wanted, tier = ''] of [
     // Half of the Regions have their replica of z1 on h11.
     [[six], 'zone=z2,host=h11', 0, /^offline \| 50 % \| it has no quorum \| failed$/],
-    [[six], 'zone=z2', 1, /^lost-data \| none \| TiKV keeps a majority \| ok$/],
-    [[six], 'zone=z2', 2, /^repair \| [\d.]+ h \| assuming [\d.]+ TB \| workload\.sizeOnDisk$/],
+    [[six], 'zone=z2', 1, /^lost-data \| none \| TiKV keeps a majority \| ok$/, ' @all'],
+    [[six], 'zone=z2', 2, /^repair \| [\d.]+ h \| assuming [\d.]+ TB \| workload\.sizeOnDisk$/, ' @all'],
     // Four disks take 15 GB each, until PD stops at 75 %. That is half of the 120 GB that were lost.
     [[six, filled], 'zone=z2', 2, /^repair \| 5[0-2] % \| after /],
     [[withTiflash(2)], 'machine=10.0.1.7', 0, /^tiflash \| go on \| 1 of 2 TiFlash left$/],
@@ -48,7 +48,7 @@ describe('the large figures of a simulation', () => {
     [onS3, 'machine=10.7.0.31', 0, /^tiflash \| go on \| 1 of 2 Write Nodes left$/],
     [onS3, 's3', 0, /^tiflash \| fail \| no node reaches S3 \| warning$/],
   ] as const)
-    it(`after ${fail} has ${wanted.source}`, () =>
+    it(`after ${fail} has ${wanted.source}${tier}`, () =>
       assert.match(simulated(files, fail).figures[index] ?? '', wanted));
 });
 

@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { once } from '#core/base/collections/remembered';
 import { analyse } from '#core/check/analyse';
 import { outcomesOf } from '#core/editor/outcomes/outcomes';
 import { check, type Outcome, simulate, survive, why } from '#core/index';
@@ -170,6 +171,7 @@ describe('the loss of S3', () => {
 describe('cold caches', () => {
   const lose = (...nodes: number[]) => `fail: "${nodes.map((at) => `tiflash=10.0.2.${at}:9000`).join()}"`;
   const [loseOne, addOne] = [`at: 0 s, ${lose(1)}`, 'at: 0 s, do: scaleOut, topology: more.yaml'];
+  const allHotBytes = once(() => 4 * (played([loseOne]).coldBytes?.mid ?? 0));
 
   // The share is of the compressed hot data. A node fetches 200 MB/s.
   for (const [title, events, share, nodes, startMs] of [
@@ -181,7 +183,7 @@ describe('cold caches', () => {
     ['one is lost while S3 is away', [loseOne, ...away('0 s', '1 h')], 1 / 4, 3, hour],
   ] as const) {
     it(`fill when ${title}`, () => {
-      const hotBytes = 4 * (played([loseOne]).coldBytes?.mid ?? 0);
+      const hotBytes = allHotBytes();
       const { coldBytes, warmMs, status } = played(events);
       assert.ok(hotBytes > 2e11 && hotBytes < 7e11, `${hotBytes}`);
       assert.equal(mid(coldBytes, 1e9), Math.round((share * hotBytes) / 1e9));

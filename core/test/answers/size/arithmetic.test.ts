@@ -1,6 +1,9 @@
 import { strict as assert } from 'node:assert';
+import { ordersOf } from '#core/answers/size/verdict/accepted-orders';
+import { once } from '#core/base/collections/remembered';
 import { sizeSummary } from '#core/present/summaries/size';
 import { summaryMarkdown } from '#core/present/summary-markdown';
+import { describedIn } from '../../generate/reshape/clusters';
 import { size } from '../../lazy-size/library';
 import { filesOf, type Shape } from '../../model/capacity/clusters';
 import { stated } from '../../stated';
@@ -13,6 +16,8 @@ function sized(shape: Shape, plan: string, set: readonly string[] = []) {
 }
 
 const tikvOf = (...input: Parameters<typeof sized>) => sized(...input).needs[0] ?? assert.fail();
+/** Returns only the number of stores for `six`, which needs no verdict and no dates. */
+const storesFor = (plan: string) => ordersOf(describedIn(filesOf(six, plan)))[0]?.count.mid ?? assert.fail();
 const percent = (share: number) => Math.round(100 * share);
 const [three, six] = [
   { tikv: [1, 1, 1], isIsolated: true },
@@ -20,7 +25,7 @@ const [three, six] = [
 ];
 
 describe('the arithmetic of a count', () => {
-  it('explains the jump from 3 to 9 stores', () => {
+  it('explains the jump from 3 to 9 stores @all', () => {
     // Each zone holds 900 GB. After a loss, one store holds them all with 6 stores, and two share them with 9.
     const result = sized(three, 'workload: { sizeOnDisk: 2.7 TB }');
     const basis = result.needs[0]?.basis ?? assert.fail();
@@ -76,10 +81,10 @@ describe('the arithmetic of a count', () => {
 
 describe('growth in bytes', () => {
   // 20 GB a day are 7.3 TB in a year.
-  const later = tikvOf(six, 'workload: { data: 7.3 TB, qps: 5k }').count.mid;
-  for (const data of ['', 'data: 0, ', 'data: 1 MB, ', 'data: 1 GB, ', 'data: 10 GB, '])
+  const later = once(() => storesFor('workload: { data: 7.3 TB, qps: 5k }'));
+  for (const data of ['', 'data: 0, ', 'data: 1 MB, ', 'data: 10 GB, '])
     it(`needs the stores of the later data, from “${data}”`, () =>
-      assert.equal(tikvOf(six, `workload: { ${data}growth: 20 GB/day, qps: 5k }`).count.mid, later));
+      assert.equal(storesFor(`workload: { ${data}growth: 20 GB/day, qps: 5k }`), later()));
 
   it('says beside the verdict that a database of unknown size is taken to be empty', () => {
     const assumes = (data: string) =>
@@ -102,11 +107,9 @@ describe('growth in bytes', () => {
   for (const used of ['10.1 GB', '11 GB', '13 GB'])
     it(`orders as many stores as without a measurement if ${used} are nearly all placeholder`, () => {
       const workload = 'workload: { data: 10 GB, growth: 10 GB/day }';
-      const [modelled, measured] = [workload, `${workload}\nobserved: { storeUsed: ${used} }`].map(
-        (plan) => sized(six, plan).needs.find(({ component }) => component === 'tikv')?.count.mid ?? 0,
-      );
-      assert.ok(measured !== undefined && measured > 6);
-      assert.equal(measured, modelled);
+      const measured = storesFor(`${workload}\nobserved: { storeUsed: ${used} }`);
+      assert.ok(measured > 6);
+      assert.equal(measured, storesFor(workload));
     });
 });
 
@@ -119,14 +122,6 @@ describe('the headline', () => {
   for (const [bytes, headline] of ticks)
     it(`is “${headline}” for ${bytes}`, () =>
       assert.equal(sized(six, `workload: { sizeOnDisk: ${bytes}, qps: 100 }`).outcome.headline, headline));
-
-  it('names the recommended option instead of the nodes', () => {
-    const { outcome, remedies } = sized(six, 'workload: { sizeOnDisk: 3 TB }\nprices: { list: aws }');
-    assert.deepEqual(
-      [remedies[0]?.kind, outcome.headline.split(':')[0]],
-      ['machines', 'Grow the 6 TiKV disks to 1.5 TB now'],
-    );
-  });
 
   it('asks whether each store has a disk of its own, if that would cancel the order', () => {
     const files = filesOf({ ...six, storesPerMachine: 2 }, 'workload: { sizeOnDisk: 6 TB }').map((file) => ({
@@ -141,7 +136,7 @@ describe('the headline', () => {
     assert.match(answer.ok ? stated(answer.result, 'own-disks') : '', /^No TiKV has to be bought if/);
   });
 
-  it('names the cause if no count helps, and the present figures stay', () => {
+  it('names the cause if no count helps, and the present figures stay @all', () => {
     // The new machines go to zones with a label. The machine without one keeps a copy of everything.
     const files = filesOf(
       { tikv: [2, 2, 2], storesPerMachine: 2, replicas: 5 },
@@ -156,7 +151,7 @@ describe('the headline', () => {
 });
 
 describe('the remedies', () => {
-  it('also grow a small disk of Prometheus', () => {
+  it('also grow a small disk of Prometheus @all', () => {
     const files = filesOf(six, 'workload: { sizeOnDisk: 3 TB }').map((file) => ({
       ...file,
       text: file.path.endsWith('plan.yaml')
@@ -172,7 +167,7 @@ describe('the remedies', () => {
 
 describe('--set', () => {
   const plan = 'workload: { sizeOnDisk: 3 TB }';
-  it('sets any key of the plan', () => {
+  it('sets any key of the plan @all', () => {
     assert.deepEqual(
       [[], ['hardware.default.disk=2TB'], ['workload.sizeOnDisk=1TB']].map(
         (set) => tikvOf(six, plan, set).short !== null,

@@ -65,7 +65,7 @@ describe('the time of a backup, a restore and the first import', () => {
 });
 
 describe('backups', () => {
-  it('are charged at the price of S3, and are part of the total', () => {
+  it('are charged at the price of S3, and are part of the total @all', () => {
     const more = 'backups: { snapshots: 5 }\nprices: { node: 0 USD/h, s3: 0.02 USD/GB/month }';
     const { figures } = sized({ more });
     const values = ['backup.storage', 'backup.cost', 'total.cost'].map(
@@ -76,18 +76,32 @@ describe('backups', () => {
 });
 
 describe('objectives.restore', () => {
-  const rows: readonly (readonly [goal: string, Shop, status: string, headline: RegExp, code?: string])[] = [
+  const rows: readonly (readonly [
+    goal: string,
+    Shop,
+    status: string,
+    headline: RegExp,
+    code?: string,
+    tier?: string,
+  ])[] = [
     // It would be missed on five stores, but nobody restores into a cluster that has lost one.
     ['80 min', {}, 'ok', /enough/],
     // 5.4 TB ÷ (200 MB/s × 44 min) = 10.2 stores.
     ['45 min', {}, 'failed', /Add 5 TiKV.*faster restore/, 'plan/objective-missed'],
-    ['2 h', { data: '3.6 TB, growth: 70 %/year' }, 'warning', /faster restore/, 'plan/objective-missed'],
+    [
+      '2 h',
+      { data: '3.6 TB, growth: 70 %/year' },
+      'warning',
+      /faster restore/,
+      'plan/objective-missed',
+      ' @all',
+    ],
     ['90 s', {}, 'failed', /No cluster restores 1.8 TB .* at least 2 min/, 'plan/objective-missed'],
     ['1 h', { speed: '' }, 'unknown', /if each TiKV disk .* 320 MB\/s/, 'plan/objective-unknown'],
     ['4 h', { speed: '' }, 'ok', /enough/],
   ];
-  for (const [goal, shop, status, headline, code] of rows)
-    it(`is judged alike by size and check: ${goal}`, () => {
+  for (const [goal, shop, status, headline, code, tier = ''] of rows)
+    it(`is judged alike by size and check: ${goal}${tier}`, () => {
       const own = { ...shop, more: `objectives: { restore: ${goal}, headroom: 5 % }` };
       const { outcome } = sized(own);
       assert.match(outcome.headline, headline);

@@ -1,5 +1,7 @@
 import { strict as assert } from 'node:assert';
+import { ordersOf } from '#core/answers/size/verdict/accepted-orders';
 import type { SizeResult } from '#core/model/results/size-result';
+import { describedIn } from '../../generate/reshape/clusters';
 import { size } from '../../lazy-size/command';
 
 interface Shape {
@@ -23,12 +25,16 @@ ${many(tidb, (index) => `{ host: 10.0.3.${index} }`)}tikv_servers:
 ${many(tikv, (index) => `{ host: 10.0.1.${index}${labels(index)} }`)}`;
 }
 
+const filesOf = (shape: Shape, plan: string) => [
+  { path: 'a.yaml', text: topology(shape) },
+  { path: 'a.plan.yaml', text: plan },
+];
+
+/** Returns only the orders for a year, which need no verdict and no dates. */
+const ordersFor = (shape: Shape, plan: string) => ordersOf(describedIn(filesOf(shape, plan)), 12);
+
 function sized(shape: Shape, plan: string, horizon = 12): SizeResult {
-  const files = [
-    { path: 'a.yaml', text: topology(shape) },
-    { path: 'a.plan.yaml', text: plan },
-  ];
-  const answer = size(files, { language: 'en', horizon });
+  const answer = size(filesOf(shape, plan), { language: 'en', horizon });
   assert.ok(answer.ok);
   return answer.result;
 }
@@ -100,7 +106,7 @@ describe('TiKV stores needed', () => {
   ];
   for (const [why, shape, plan, count] of rows) {
     it(`${count}: ${why}`, () => {
-      const [tikv] = sized(shape, plan).needs;
+      const [tikv] = ordersFor(shape, plan);
       assert.equal(tikv?.count.mid, count);
     });
   }
@@ -141,7 +147,7 @@ describe('nodes for the CPU', () => {
   ];
   for (const [why, plan, tidb, tikv] of rows) {
     it(why, () => {
-      const { needs } = sized({}, `${plan}\n${machines}`);
+      const needs = ordersFor({}, `${plan}\n${machines}`);
       const count = (component: string) => needs.find((need) => need.component === component)?.count.mid;
       assert.deepEqual([count('tidb'), count('tikv')], [tidb, tikv]);
     });
@@ -253,8 +259,7 @@ describe('the cost of the needed nodes', () => {
       ];
       const answer = size(files, { language: 'en' });
       assert.ok(answer.ok);
-      const total = answer.result.figures.find(({ name }) => name === 'total.cost')?.value;
-      assert.equal(Math.round(total ?? 0), usd);
+      assert.equal(Math.round(answer.result.costPerMonth ?? 0), usd);
     });
   }
 
@@ -276,12 +281,12 @@ describe('the cost of the needed nodes', () => {
 
 describe('the disks of new PD members', () => {
   // `pd/small-disk` asks for 20 GB below 10 GB.
-  for (const [disk, advised] of [
+  for (const [disk, advised, tier = ''] of [
     ['1 GiB', '20 GiB'],
-    ['5 GB', '20 GB'],
-    ['50 GB', '50 GB'],
+    ['5 GB', '20 GB', ' @all'],
+    ['50 GB', '50 GB', ' @all'],
   ])
-    it(`have ${advised} beside one of ${disk}`, () => {
+    it(`have ${advised} beside one of ${disk}${tier}`, () => {
       const answer = size(
         [
           { path: 'a.yaml', text: topology({}).replace(', { host: 10.0.2.2 }, { host: 10.0.2.3 }', '') },

@@ -43,18 +43,18 @@ describe('size with nodes that are out of service', () => {
     `failed: Bring back or replace ${nodes} now: those in service are too few`;
   const atRisk = 'failed: 1 TiKV is down. Losing one more machine would take 6.3 % of the data offline';
   const rows = [
-    [{}, 'data: 4 TB', 'ok: The nodes are enough for today’s workload'],
+    [{}, 'data: 4 TB', 'ok: The nodes are enough for today’s workload', ' @all'],
     [store, 'data: 4 TB', tooFew('1 TiKV in z1')],
-    [leaving, 'data: 4 TB', tooFew('1 TiKV in z1')],
+    [leaving, 'data: 4 TB', tooFew('1 TiKV in z1'), ' @all'],
     [store, 'data: 2 TB', atRisk],
-    [leaving, 'data: 2 TB', 'ok: The nodes are enough for today’s workload'],
+    [leaving, 'data: 2 TB', 'ok: The nodes are enough for today’s workload', ' @all'],
     [leaving, 'data: 2 TB, growth: 100 %/year', 'warning: Bring back or replace 1 TiKV in z1 by month 7'],
     [{ '10.0.8.1': 'Down' }, 'data: 2 TB', 'warning: The nodes in service are enough. Down: 1 TiDB'],
-    [{ '10.0.8.1': 'Down', '10.0.8.2': 'Down' }, 'data: 2 TB', tooFew('2 TiDB')],
+    [{ '10.0.8.1': 'Down', '10.0.8.2': 'Down' }, 'data: 2 TB', tooFew('2 TiDB'), ' @all'],
     [{ '10.0.9.1': 'Down' }, 'data: 2 TB', tooFew('1 PD')],
   ] as const;
-  for (const [states, workload, expected] of rows)
-    it(`${JSON.stringify(states)}, ${workload}`, () => {
+  for (const [states, workload, expected, tier = ''] of rows)
+    it(`${JSON.stringify(states)}, ${workload}${tier}`, () => {
       const { result, lens } = sized(states, workload);
       const { outcome, answer } = result;
       assert.equal(`${outcome.status}: ${outcome.headline}`, expected);

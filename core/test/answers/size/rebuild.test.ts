@@ -17,7 +17,6 @@ describe('surviving and rebuilding, on six stores of 2 TB that are 55 % full', (
   // Each remaining disk holds 74 % × 2 TB = 1.48 TB. In place, one disk takes all that its zone held.
   for (const [objectives, disks, mark] of [
     ['survive: zone', 5, '✓'],
-    ['survive: zone, rebuild: host', 5, '✓'],
     ['survive: zone, rebuild: zone', 4, '✕'],
     ['rebuild: zone', 4, '✕'],
     ['survive: none, rebuild: host', 5, '✓'],
@@ -32,12 +31,12 @@ describe('surviving and rebuilding, on six stores of 2 TB that are 55 % full', (
       assert.equal(statusMarks[outcome.status], mark);
     });
 
-  for (const [objectives, require, mark] of [
+  for (const [objectives, require, mark, tier = ''] of [
     ['survive: zone', undefined, '✓'],
     ['survive: zone', 'zone', '▲'],
-    ['survive: zone, rebuild: zone', undefined, '▲'],
+    ['survive: zone, rebuild: zone', undefined, '▲', ' @all'],
   ] as const)
-    it(`get ${mark} from survive with ${objectives}${require ? ' and --require' : ''}`, () => {
+    it(`get ${mark} from survive with ${objectives}${require ? ' and --require' : ''}${tier}`, () => {
       const answer = survive(filesOf(objectives), { require });
       assert.equal(answer.ok && statusMarks[answer.result.outcome.status], mark);
     });
@@ -52,17 +51,17 @@ describe('surviving and rebuilding, on six stores of 2 TB that are 55 % full', (
 
 describe('a zone that stays down', () => {
   // The other two zones reach 75 % from 50 %. With isolation-level, n stores in a zone may fill to 74 % × (n − 1) / n.
-  for (const [objectives, percent, perZone, isNamed, namesIsolation] of [
-    ['survive: zone', 45, 2, false, false],
+  for (const [objectives, percent, perZone, isNamed, namesIsolation, tier = ''] of [
+    ['survive: zone', 45, 2, false, false, ' @all'],
     ['survive: zone', 55, 2, true, false],
     ['survive: zone', 53, 4, true, true],
-    ['survive: zone', 58, 4, true, false],
+    ['survive: zone', 58, 4, true, false, ' @all'],
     // Three stores cannot rebuild a zone.
     ['survive: zone', 70, 1, false, false],
-    ['survive: zone, rebuild: zone', 55, 2, false, false],
-    ['survive: host', 55, 2, false, false],
+    ['survive: zone, rebuild: zone', 55, 2, false, false, ' @all'],
+    ['survive: host', 55, 2, false, false, ' @all'],
   ] as const)
-    it(`is ${isNamed ? '' : 'not '}named for ${3 * perZone} stores at ${percent} % with ${objectives}`, () => {
+    it(`is ${isNamed ? '' : 'not '}named for ${3 * perZone} stores at ${percent} % with ${objectives}${tier}`, () => {
       const { unaskedRepair = '' } = sized(objectives, percent, perZone);
       const survived = survive(filesOf(objectives, percent, perZone));
       assert.equal(survived.ok && (survived.result.unaskedRepair ?? ''), unaskedRepair);

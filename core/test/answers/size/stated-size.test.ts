@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert';
 import { WhatIf } from '#core/commands/what-if/what-if';
 import { answerForm } from '#core/generate/plan/form';
 import type { SizeOptions } from '#core/index';
+import { mainFiguresOf } from '#core/model/results/size-result';
 import { openWorkspace } from '#core/workspace/workspace';
 import { size } from '../../lazy-size/library';
 import { linesOf, sizeScreen } from '../../present/summaries/size-screen';
@@ -29,15 +30,22 @@ describe('answers use the kind of size and the unit of the plan', () => {
   const rows = [
     // the plan, the slider, the words after an amount, another step of the slider, and what it writes
     ['workload: { data: 5 TB }', '5 TB', 'TB before compression', '10 TB', 'data: 10 TB }'],
-    ['workload: { sizeOnDisk: 13 TB }', '13 TB', 'TB on disk', '20 TB', '{ sizeOnDisk: 20 TB }'],
-    ['workload: { sizeOnDisk: 7.2 TiB }', '7.2 TiB', 'TiB on disk', '10 TiB', '{ sizeOnDisk: 10 TiB }'],
-    ['workload: { innodbSize: 3T }', '3 TB', 'TB in MySQL', '6 TB', '{ innodbSize: 6 TB }'],
+    ['workload: { sizeOnDisk: 13 TB }', '13 TB', 'TB on disk', '20 TB', '{ sizeOnDisk: 20 TB }', ' @all'],
+    [
+      'workload: { sizeOnDisk: 7.2 TiB }',
+      '7.2 TiB',
+      'TiB on disk',
+      '10 TiB',
+      '{ sizeOnDisk: 10 TiB }',
+      ' @all',
+    ],
+    ['workload: { innodbSize: 3T }', '3 TB', 'TB in MySQL', '6 TB', '{ innodbSize: 6 TB }', ' @all'],
     // There are six stores of 4 TB.
-    ['observed:\n  storeUsed: 1,000 GB', '6 TB', 'TB on disk', '12 TB', 'storeUsed: 2000 GB'],
+    ['observed:\n  storeUsed: 1,000 GB', '6 TB', 'TB on disk', '12 TB', 'storeUsed: 2000 GB', ' @all'],
     ['observed: { storeUsed: 25 % }', '6 TB', 'TB on disk', '30 TB', 'storeUsed: 5000 GB'],
   ] as const;
-  for (const [plan, today, words, step, written] of rows)
-    it(plan, () => {
+  for (const [plan, today, words, step, written, tier = ''] of rows)
+    it(plan + tier, () => {
       const lines = linesOf(sizeScreen(sized(plan), 'all'));
       const textWith = (wanted: string) => lines.find(({ id }) => id === wanted)?.text ?? '';
       assert.ok(textWith('storage').includes(today), textWith('storage'));
@@ -76,9 +84,9 @@ describe('answers use the kind of size and the unit of the plan', () => {
 describe('the size that counts', () => {
   const rows = [
     ['', { data: '2T' }, 'storage.logical', 2e12],
-    ['workload: { sizeOnDisk: 9 TB }', { data: '2T' }, 'storage.logical', 2e12],
+    ['workload: { sizeOnDisk: 9 TB }', { data: '2T' }, 'storage.logical', 2e12, ' @all'],
     ['workload: { data: much }', { data: '2T' }, 'storage.logical', 2e12],
-    ['workload: { data: 9 TB }', { 'size-on-disk': '2T' }, 'storage.provisioned', 2e12],
+    ['workload: { data: 9 TB }', { 'size-on-disk': '2T' }, 'storage.provisioned', 2e12, ' @all'],
     // Twice the data is twice the 6 × 500 GB that were measured, except for the placeholders of 40 GB each.
     [
       'workload: { data: 1 TB }\nobserved: { storeUsed: 500 GB }',
@@ -91,6 +99,7 @@ describe('the size that counts', () => {
       { 'size-on-disk': '5T' },
       'storage.provisioned',
       5e12,
+      ' @all',
     ],
     [
       'workload: { tables: [{ size: 2T, indexes: 3 }, { size: 1T, rows: 1e9 }] }',
@@ -99,10 +108,12 @@ describe('the size that counts', () => {
       3e12,
     ],
   ] as const;
-  for (const [plan, flags, name, bytes] of rows)
-    it(`${name} is ${bytes / 1e12} TB for ${JSON.stringify([plan, flags])}`, () =>
+  for (const [plan, flags, name, bytes, tier = ''] of rows)
+    it(`${name} is ${bytes / 1e12} TB for ${JSON.stringify([plan, flags])}${tier}`, () =>
       assert.equal(
-        Math.round((sized(plan, flags).figures.find((figure) => figure.name === name)?.value ?? 0) / 1e6),
+        Math.round(
+          (mainFiguresOf(sized(plan, flags)).find((figure) => figure.name === name)?.value ?? 0) / 1e6,
+        ),
         bytes / 1e6,
       ));
 

@@ -22,16 +22,16 @@ describe('the traffic between zones', () => {
   for (const [title, text, plan, expected] of [
     ['3 zones', zoned(3, 1), load, '40 MB/s'],
     ['2 zones', zoned(2, 2), load, '28.3 MB/s'],
-    ['3 zones of one region', withLabel('[region, zone, host]', 'region: r'), load, '40 MB/s'],
+    ['3 zones of one region @all', withLabel('[region, zone, host]', 'region: r'), load, '40 MB/s'],
     [
-      '3 zones that must survive a rack',
+      '3 zones that must survive a rack @all',
       withLabel('[zone, rack, host]', 'rack: r$1'),
       `${load}objectives: { survive: rack }`,
       '40 MB/s',
     ],
-    ['Pods in unnamed zones', pods, load, '40 MB/s'],
-    ['Pods in named zones', pods, `${load}sites: [a, b, c]`, '40 MB/s'],
-    ['one zone', zoned(1, 3), load, undefined],
+    ['Pods in unnamed zones @all', pods, load, '40 MB/s'],
+    ['Pods in named zones @all', pods, `${load}sites: [a, b, c]`, '40 MB/s'],
+    ['one zone @all', zoned(1, 3), load, undefined],
     ['an unknown load', zoned(3, 1), 'workload: { data: 1 TB }', undefined],
   ] as const)
     it(`is ${expected ?? 'left out'} for ${title}`, () => {

@@ -31,7 +31,7 @@ describe('a year of failures', () => {
       'data offline after losing 3 hosts',
     ],
     [
-      '7 replicas on 7 machines',
+      '7 replicas on 7 machines @all',
       topologyOf(7, 1, 7),
       hostRates,
       35 * down ** 4,
@@ -73,7 +73,7 @@ describe('a year of failures', () => {
       assert.equal(year?.causes[0]?.what, cause);
     });
 
-  it('is compared for three and five replicas in a design', () => {
+  it('is compared for three and five replicas in a design @all', () => {
     const result = resultOf(
       design([{ path: 'a.plan.yaml', text: `workload: { data: 100 GB }\n${hostRates}` }]),
     );

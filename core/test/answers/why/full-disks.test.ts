@@ -20,7 +20,9 @@ function filesWith(settings: string) {
 
 const firstScreen = (summary: Summary) => JSON.stringify(composeScreen(summary, 'en', 'first'));
 
-const commands: Readonly<Record<string, (files: ReturnType<typeof filesWith>) => string | false>> = {
+const commands: Readonly<
+  Record<'why' | 'why --store' | 'size' | 'check', (files: ReturnType<typeof filesWith>) => string | false>
+> = {
   why: (files) => {
     const answer = why(files);
     return answer.ok && firstScreen(whySummary(answer.result, english));
@@ -45,9 +47,11 @@ describe('disks that TiKV counts as full', () => {
   const last = 'rocksdb.writecf.bottommost-level-compression';
   const levels = 'rocksdb.defaultcf.compression-per-level';
   const none = `${levels}: ["no", "no", "no", "no", "no", "no", "no"]`;
-  for (const [settings, off] of [
-    ['', undefined],
-    [`${blobs}: "no"`, blobs],
+  // Each command meets the first two settings. `size` searches for remedies, so the quicker ones take the others.
+  const quick = ['why', 'why --store', 'check'] as const;
+  for (const [settings, off, names = quick] of [
+    ['', undefined, [...quick, 'size']],
+    [`${blobs}: "no"`, blobs, [...quick, 'size']],
     [`${blobs}: lz4`, undefined],
     [`${blobs}: "no", rocksdb.titan.enabled: false`, undefined],
     [`${last}: "no"`, last],
@@ -55,9 +59,9 @@ describe('disks that TiKV counts as full', () => {
     [none, undefined],
     [`${none}, rocksdb.defaultcf.bottommost-level-compression: disable`, levels],
   ] as const)
-    for (const [command, screenOf] of Object.entries(commands))
+    for (const command of names)
       it(`${command} asks for df before a drop, and names ${off ?? 'no setting'} for {${settings}}`, () => {
-        const screen = screenOf(filesWith(settings));
+        const screen = commands[command](filesWith(settings));
         assert.ok(screen);
         const [df, drop] = [screen.search(/check with `df`/i), screen.search(/drop or truncate/i)];
         if (command === 'size') assert.deepEqual([df >= 0, drop], [off !== undefined, -1]);

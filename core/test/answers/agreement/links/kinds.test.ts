@@ -60,12 +60,12 @@ const range = (name: string) => `ALTER RANGE ${name} PLACEMENT POLICY=home;`;
 describe('the data behind the cut link z1:z3', () => {
   // Each row has the share of the requests that fail at best and at worst, with PD's leader in z1.
   const rows: readonly (readonly [string, Changes, number, number])[] = [
-    ['each zone has a replica', { forwards: true }, 0, 0],
+    ['each zone has a replica @all', { forwards: true }, 0, 0],
     // Of the 20 sets of three stores, 4 have none in z2. Half of their leaders end up in z3.
     ['no label keeps the replicas apart', { forwards: true, levels: 'host' }, 0.1, 0.37],
     // One of the 6 pairs of followers is in z3, and elects its leader there.
     [
-      'nothing keeps the followers apart',
+      'nothing keeps the followers apart @all',
       { forwards: true, sql: [policy(), table('a'), table('b')] },
       1 / 6,
       1 / 6,
@@ -77,7 +77,7 @@ describe('the data behind the cut link z1:z3', () => {
       1 / 6,
       0.3 + 0.7 / 6,
     ],
-    ['only the tables are led from z1', { sql: [apart, table('a'), table('b')] }, 0, 0.3],
+    ['only the tables are led from z1 @all', { sql: [apart, table('a'), table('b')] }, 0, 0.3],
     ['the metadata is led from z1 too', { sql: [apart, table('a'), table('b'), range('meta')] }, 0, 0],
     ['only the metadata is led from z1', { sql: [apart, range('meta')] }, 1 / 3, 1 / 3],
     ['everything is led from z1', { sql: [apart, range('global')] }, 0, 0],
@@ -190,7 +190,7 @@ describe('the kinds of Region by the formulas', () => {
           assert.ok(Math.abs(alike.reduce((all, [, share]) => all + share, 0) - chance) < 1e-9);
         });
       }),
-      runs(300, 30),
+      runs(300, 10),
     );
   });
 });

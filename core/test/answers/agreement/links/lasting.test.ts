@@ -50,11 +50,11 @@ describe('the detour around the cut link z1:z2', () => {
   // The application in z1 sends about 100 Mbit/s to each other zone. Nothing else loads z2:z3 much.
   const rows = [
     ['30 Mbit/s', true, 'warning'],
-    ['10 Gbit/s', true, 'ok'],
-    ['30 Mbit/s', false, 'failed'],
+    ['10 Gbit/s', true, 'ok', ' @all'],
+    ['30 Mbit/s', false, 'failed', ' @all'],
   ] as const;
-  for (const [bandwidth, forwards, status] of rows)
-    it(`is ${status} over ${bandwidth} ${forwards ? 'with' : 'without'} forwarding`, () => {
+  for (const [bandwidth, forwards, status, tier = ''] of rows)
+    it(`is ${status} over ${bandwidth} ${forwards ? 'with' : 'without'} forwarding${tier}`, () => {
       const network = { links: [{ between: ['z2', 'z3'], bandwidth }] };
       const files = filesWith({ forwards, plan: { workload: { qps: 10_000, zone: 'z1' }, network } });
       const run = simulated(files, 'link=z1:z2');
@@ -68,12 +68,12 @@ describe('the cut between the centres of DR auto-sync', () => {
   const filesFor = (plan = {}) => filesWith({ sites: 2, placement: 'dr-auto-sync', plan });
 
   // PD waits 60 s for the stores and checks twice more, and requests retry within 20 s.
-  for (const [rto, status] of [
-    ['30s', 'failed'],
+  for (const [rto, status, tier = ''] of [
+    ['30s', 'failed', ' @all'],
     ['90s', 'failed'],
     ['2m', 'ok'],
   ])
-    it(`is ${status} with rto: ${rto}`, () => {
+    it(`is ${status} with rto: ${rto}${tier}`, () => {
       const files = filesFor({ objectives: { rto } });
       const link = linkOf(files, 'z1:z2');
       assert.deepEqual([link.status, link.effect], [status, 'writes pause for 80 s']);

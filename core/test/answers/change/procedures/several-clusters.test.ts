@@ -136,13 +136,13 @@ describe('a change of several TidbClusters', () => {
     ]);
   });
 
-  for (const [name, from, hasContexts] of [
+  for (const [name, from, hasContexts, tier = ''] of [
     ['one Kubernetes cluster', {}, false],
-    ['one domain', each({ clusterDomain: 'cluster.local' }), false],
+    ['one domain', each({ clusterDomain: 'cluster.local' }), false, ' @all'],
     ['acrossK8s', each({ acrossK8s: true }), true],
-    ['different domains', each((one) => ({ clusterDomain: `${one}.example` })), true],
+    ['different domains', each((one) => ({ clusterDomain: `${one}.example` })), true, ' @all'],
   ] as const)
-    it(`names ${hasContexts ? 'the' : 'no'} context of each object with ${name}`, () => {
+    it(`names ${hasContexts ? 'the' : 'no'} context of each object with ${name}${tier}`, () => {
       for (const to of [memory, each({ tikv: { replicas: 2, requests: { storage: '2Ti' } } })])
         for (const line of linesOf(runbook(from, to))) {
           const owner = /tidbcluster[ /](\w)/.exec(line)?.[1]?.toUpperCase() ?? '';

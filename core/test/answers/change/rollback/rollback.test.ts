@@ -142,9 +142,11 @@ describe('the answer on a rollback', () => {
 
   it('names what the rollback keeps', () => {
     const key = 'master-key: { type: file, path: /keys/a }';
+    const small = cluster({}, 1);
     const encrypted = configured(
       `tikv: { security.encryption: { data-encryption-method: aes128-ctr, ${key} } }`,
+      small,
     );
-    assert.match(resultOf(base, encrypted).steps[0]?.undo ?? '', /does not restore .*master-key\.path/);
+    assert.match(resultOf(small, encrypted).steps[0]?.undo ?? '', /does not restore .*master-key\.path/);
   });
 });

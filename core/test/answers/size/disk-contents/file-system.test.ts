@@ -26,22 +26,22 @@ const namesShare = (texts: readonly string[]) => texts.some((text) => /file syst
 
 describe('the share of a disk that the file system reserves', () => {
   // Three stores keep no room for a repair, so their limit is PD's 80 %, less 5 % for ext4 and 1 % for the placeholder file.
-  const rows: [string, string, InputFile[]?][] = [
+  const rows: [plan: string, place: string, saved?: InputFile[], tier?: string][] = [
     [`${disks}\nobserved: { storeUsed: 68 % }`, 'assumption'],
     [`${disks}\nobserved: { storeUsed: 71 % }`, 'first screen'],
-    [`${disks}\nobserved: { storeUsed: 780 GB }`, 'first screen'],
+    [`${disks}\nobserved: { storeUsed: 780 GB }`, 'first screen', [], ' @all'],
     [`${disks}\nobserved: { storeUsed: 83 % }`, 'assumption'],
-    [`${disks}\nworkload: { sizeOnDisk: 2310 GB }`, 'first screen'],
-    ['observed: { storeUsed: 77 % }', 'first screen'],
+    [`${disks}\nworkload: { sizeOnDisk: 2310 GB }`, 'first screen', [], ' @all'],
+    ['observed: { storeUsed: 77 % }', 'first screen', [], ' @all'],
     // An estimate is far less exact than five points.
-    [`${disks}\nworkload: { data: 1700 GB }`, 'assumption'],
+    [`${disks}\nworkload: { data: 1700 GB }`, 'assumption', [], ' @all'],
     [disks, 'assumption'],
     [`${disks}\nobserved: { storeUsed: 77 %, otherFiles: 0 }`, 'nowhere'],
-    [`${disks}\nobserved: { storeUsed: 72 %, otherFiles: 50 GB }`, 'nowhere'],
+    [`${disks}\nobserved: { storeUsed: 72 %, otherFiles: 50 GB }`, 'nowhere', [], ' @all'],
     [disks, 'nowhere', [savedStores]],
   ];
-  for (const [plan, place, saved = []] of rows)
-    it(`${place}: ${plan.replace('\n', ', ')}${saved.length > 0 ? ', with saved output' : ''}`, () => {
+  for (const [plan, place, saved = [], tier = ''] of rows)
+    it(`${place}: ${plan.replace('\n', ', ')}${saved.length > 0 ? ', with saved output' : ''}${tier}`, () => {
       const files = [...threeZones(plan, 1), ...saved];
       const [sized, watched] = [size(files), alerts(files)];
       assert.ok(sized.ok && watched.ok);

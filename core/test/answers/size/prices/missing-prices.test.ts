@@ -16,14 +16,14 @@ describe('the price of an order, if some machines have none', () => {
   // Each zone has 900 GB. One store of 1 TB cannot take them, and two can. So each zone needs a third store.
   const tooFull = `workload: { sizeOnDisk: 2700 GB }
 observed: { otherFiles: 0 }`;
-  for (const [prices, monthly, once, lacking] of [
+  for (const [prices, monthly, once, lacking, tier = ''] of [
     ['tikv: 11000 EUR', null, 33_000, '`prices.pd` and `prices.tidb`'],
-    ['tikv: 11000 EUR, tidb: 7000 EUR', null, 33_000, '`prices.pd`'],
-    ['tikv: 500 EUR/month, pd: 100 EUR/month', 1500, undefined, '`prices.tidb`'],
-    ['tikv: 500 EUR/month, node: 100 EUR/month', 1500, undefined, undefined],
-    ['tidb: 7000 EUR, pd: 3000 EUR', null, undefined, '`prices.tikv`'],
+    ['tikv: 11000 EUR, tidb: 7000 EUR', null, 33_000, '`prices.pd`', ' @all'],
+    ['tikv: 500 EUR/month, pd: 100 EUR/month', 1500, undefined, '`prices.tidb`', ' @all'],
+    ['tikv: 500 EUR/month, node: 100 EUR/month', 1500, undefined, undefined, ' @all'],
+    ['tidb: 7000 EUR, pd: 3000 EUR', null, undefined, '`prices.tikv`', ' @all'],
   ] as const)
-    it(`is ${monthly} a month and ${once} once with ${prices}`, () => {
+    it(`is ${monthly} a month and ${once} once with ${prices}${tier}`, () => {
       const { remedies, priceSource, costPerMonth } = sized(`${tooFull}\nprices: { ${prices} }`);
       const order = remedies.find(({ kind }) => kind === 'nodes') ?? assert.fail('no order');
       assert.deepEqual([order.costPerMonth, order.costOnce], [monthly, once]);

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { queryFactors } from '#core/base/facts/query-costs';
-import { size } from '#core/commands/size';
+import { size } from '../../../lazy-size/command';
 import { linesOf, sizeScreen } from '../../../present/summaries/size-screen';
 
 const servers = (role: string, subnet: number, count: number) =>
@@ -54,7 +54,7 @@ describe('the CPU time of a query', () => {
 
   // One TiDB is left after a failure, and may use 12.8 cores. That is 16,000 QPS at 0.8 ms.
   const busy = 'data: 100 GB, qps: 16000, reads: 90 %';
-  for (const [what, workload, more, wanted] of [
+  for (const [what, workload, more, wanted, tier = ''] of [
     [
       'a running cluster',
       busy,
@@ -66,18 +66,20 @@ describe('the CPU time of a query', () => {
       busy,
       '# regionwise: deployed=no',
       /2 TiDB of today’s size would be enough\. .* trial with real traffic/,
+      ' @all',
     ],
     [
       'prepared statements',
       'data: 100 GB, qps: 24000, costPerQuery: typical',
       '',
       /ms on TiDB\. Measure TiDB’s peak CPU/,
+      ' @all',
     ],
-    ['a benchmark', 'data: 100 GB, qps: 60000, costPerQuery: simple', '', undefined],
+    ['a benchmark', 'data: 100 GB, qps: 60000, costPerQuery: simple', '', undefined, ' @all'],
     ['a measured TiDB', busy, 'observed: { tidbCpu: 70 % }', undefined],
-    ['disks', 'data: 4 TB, qps: 2000', '', undefined],
+    ['disks', 'data: 4 TB, qps: 2000', '', undefined, ' @all'],
   ] as const)
-    it(`is ${wanted ? '' : 'not '}doubted before an order for ${what}`, () => {
+    it(`is ${wanted ? '' : 'not '}doubted before an order for ${what}${tier}`, () => {
       const result = sized(workload, more);
       assert.ok(result.additions.length > 0);
       const { assumed, todo } = sizeScreen(result);
@@ -94,7 +96,7 @@ describe('the CPU time of a query', () => {
     );
   });
 
-  it('adds to the latency', () => {
+  it('adds to the latency @all', () => {
     const p99Of = (name: string) =>
       sized(`${light}, costPerQuery: ${name}`).figures.find((one) => one.name === 'latency.readP99')?.value ??
       0;
