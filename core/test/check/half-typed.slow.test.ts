@@ -2,8 +2,11 @@ import { strict as assert } from 'node:assert';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { check } from '#core/check/check';
-import { runs } from '../../../tools/mocha/runs';
+import { cached } from '#core/base/collections/maps';
+import { analyse } from '#core/check/analyse';
+import { checkedFilesOf } from '#core/check/check';
+import { costlyRuns } from '../../../tools/mocha/runs';
+import { someOf } from '../answers/some-of';
 
 /** Faults that their own lines show: no setting elsewhere brings them or takes them away. */
 const planted = {
@@ -17,6 +20,19 @@ const samples = readdirSync('samples', { recursive: true, encoding: 'utf8' })
   .filter((path) => !path.startsWith('changes'))
   .filter((name) => name.endsWith('topology.yaml'))
   .map((name) => plant(readFileSync(join('samples', name), 'utf8')));
+
+const small = plant(`server_configs:
+  tikv:
+    log.level: warn
+  pd:
+    replication.max-replicas: 3
+pd_servers:
+  - host: 10.0.0.9
+tikv_servers:
+  - host: 10.0.0.1
+  - host: 10.0.0.2
+  - host: 10.0.0.3
+`);
 
 function plant(text: string): string {
   return text
@@ -37,8 +53,10 @@ function blocksOf(lines: readonly string[]): readonly number[] {
   });
 }
 
-const findings = (text: string): ReadonlySet<string> => {
-  const [file] = check([{ path: 'topology.yaml', text }], { language: 'en' }).files;
+const findings = (text: string, withoutSamples = false): ReadonlySet<string> => {
+  const analysis = analyse([{ path: 'topology.yaml', text }], { language: 'en', withoutSamples });
+  // No test reads the fixes, so their edits are not checked.
+  const [file] = checkedFilesOf(analysis, new Map());
   const found = file?.findings.filter(({ code }) => codes.includes(code)) ?? [];
   return new Set(
     found.flatMap(({ code, range, related }) =>
@@ -49,13 +67,22 @@ const findings = (text: string): ReadonlySet<string> => {
   );
 };
 
+const known = new Map<string, ReadonlySet<string>>();
+
+/** Returns the findings of a text before the typing. With few of them, there would be little to lose. */
+function findingsBefore(text: string): ReadonlySet<string> {
+  const found = cached(known, text, () => findings(text));
+  assert.ok(found.size > 5, text);
+  return found;
+}
+
 /** What was told outside the block of the line, and is no longer when the line ends after `length` letters. */
 function lost(text: string, index: number, length: number): string[] {
   const lines = text.split('\n');
   const blocks = blocksOf(lines);
   const half = lines.with(index, (lines[index] ?? '').slice(0, length)).join('\n');
   const after = findings(half);
-  return [...findings(text)].filter((found) => {
+  return [...findingsBefore(text)].filter((found) => {
     return blocks[Number(found.split(' ')[0])] !== blocks[index] && !after.has(found);
   });
 }
@@ -113,67 +140,85 @@ function isDeeper(next: string, line: string): boolean {
   return indent(next) > indent(line);
 }
 
-describe('a half-typed line', () => {
-  it('starts from texts that have more than five findings', () => {
-    for (const text of [...samples, manifest]) assert.ok(findings(text).size > 5, text);
-  });
+const oneOf = (texts: readonly string[]) => fc.nat().map((at) => texts[at % texts.length] ?? '');
 
+describe('a half-typed line', () => {
   it('keeps the findings of other blocks', () => {
-    const typed = fc.record({ sample: fc.nat(), line: fc.nat(), length: fc.nat() });
+    const typed = fc.record({ text: oneOf(samples), line: fc.nat(), length: fc.nat() });
     fc.assert(
-      fc.property(typed, ({ sample, line, length }) => {
-        const text = samples[sample % samples.length] ?? '';
+      fc.property(typed, ({ text, line, length }) => {
         const lines = text.split('\n');
         const index = line % lines.length;
         const letters = length % Math.max(1, lines[index]?.length ?? 0);
         assert.deepEqual(lost(text, index, letters), [], `${lines[index]?.slice(0, letters)}|`);
       }),
-      runs(300, 10),
+      { ...costlyRuns(300, 3), examples: [[{ text: small, line: 0, length: 6 }]] },
     );
   });
 
   it('keeps the findings of other lines if nothing is nested below it', () => {
-    const texts = [...samples, manifest];
-    const typed = fc.record({ of: fc.nat(), leaf: fc.nat(), length: fc.nat() });
+    const typed = fc.record({
+      text: oneOf([...samples, manifest]),
+      leaf: fc.nat(),
+      length: fc.nat(),
+    });
+    const leafOf = (line: string) =>
+      leavesOf(manifest.split('\n')).indexOf(manifest.split('\n').indexOf(line));
     fc.assert(
-      fc.property(typed, ({ of, leaf, length }) => {
-        const text = texts[of % texts.length] ?? '';
+      fc.property(typed, ({ text, leaf, length }) => {
         const lines = text.split('\n');
         const leaves = leavesOf(lines);
         const index = leaves[leaf % leaves.length] ?? 0;
         const line = lines[index] ?? '';
         const half = line.slice(0, line.length - 1 - (length % line.trimStart().length));
         const after = findings(lines.with(index, half).join('\n'));
-        const gone = [...findings(text)].filter(
+        const gone = [...findingsBefore(text)].filter(
           (found) => !found.startsWith(`${index} `) && !after.has(found),
         );
         assert.deepEqual(gone, [], `${half}|`);
       }),
-      runs(300),
+      {
+        ...costlyRuns(300, 5),
+        examples: [
+          // The lines end as `replic`, `store-pool-size =` and `capacity = "1G`.
+          [{ text: manifest, leaf: leafOf('    replicas: 3'), length: 4 }],
+          [{ text: manifest, leaf: leafOf('      store-pool-size = 2'), length: 1 }],
+          [{ text: manifest, leaf: leafOf('      capacity = "1GB"'), length: 1 }],
+        ],
+      },
     );
   });
 
-  it('keeps the findings of the lines above if it ends the file', () => {
-    const lines = manifest.split('\n');
-    const told = [...findings(manifest)].map((found) => Number(found.split(' ')[0]));
-    for (const [index, line] of lines.entries()) {
-      if (index < 6) continue;
-      const half = [...lines.slice(0, index), line.slice(0, -2)].join('\n');
-      const above = told.filter((at) => at < index);
-      const still = [...findings(half)].map((found) => Number(found.split(' ')[0]));
-      assert.deepEqual(
-        above.filter((at) => !still.includes(at)),
-        [],
-        half,
-      );
-    }
-  });
+  const lastLines = [...manifest.split('\n').entries()].slice(6);
+  for (const [when, withoutSamples, ends] of [
+    ['at the keystroke', true, lastLines],
+    ['after the search for slips @all', false, someOf(lastLines, 6)],
+  ] as const)
+    it(`keeps the findings of the lines above if it ends the file, ${when}`, () => {
+      const linesTold = (text: string) =>
+        [...findings(text, withoutSamples)].map((found) => Number(found.split(' ')[0]));
+      const told = linesTold(manifest);
+      assert.ok(told.length > 5);
+      for (const [index, line] of ends) {
+        const half = [...manifest.split('\n').slice(0, index), line.slice(0, -2)].join('\n');
+        const still = linesTold(half);
+        assert.deepEqual(
+          told.filter((at) => at < index && !still.includes(at)),
+          [],
+          half,
+        );
+      }
+    });
 
   it('keeps the findings of later items if it is an unknown key without a value', () => {
     const text = samples.find((one) => one.includes('10.4.1.11')) ?? assert.fail();
     const lines = text.split('\n');
     for (const index of lines.flatMap((line, at) => (line === '    prot: 1' ? at : [])).slice(0, 6))
-      assert.deepEqual(findings(lines.with(index, '    prot:').join('\n')), findings(text), `line ${index}`);
+      assert.deepEqual(
+        findings(lines.with(index, '    prot:').join('\n')),
+        findingsBefore(text),
+        `line ${index}`,
+      );
   });
 
   it('keeps the findings of later items if it is the first item of a list', () => {

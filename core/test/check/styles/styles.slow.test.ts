@@ -7,7 +7,8 @@ import { parseFile } from '#core/base/text/parse';
 import { exampleFiles } from '#core/check/example-files';
 import { documentedRules } from '#core/rules/documented';
 import type { InputFile } from '#core/workspace/files';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
+import { someOf } from '../../answers/some-of';
 import { pagesOf } from '../../examples/pages';
 import { effectOf, isExplainedBySlip, type Offered, offeredButtons, offeredFixes, valuesOf } from './offered';
 import { plainStyle, restyled, type Style } from './restyle';
@@ -22,8 +23,20 @@ const styles: fc.Arbitrary<Style> = fc.record({
   json: fc.constantFrom(false, false, false, false, true),
 });
 
+const mixedStyle: Style = {
+  anchors: true,
+  merges: true,
+  flow: 0.3,
+  comments: true,
+  crlf: true,
+  documents: true,
+  json: false,
+};
+
+type Slip = readonly [right: string | RegExp, wrong: string];
+
 /** Mistakes that both stores of one machine share, as a replacement in the text of their settings. */
-const slips: readonly (readonly [right: string | RegExp, wrong: string])[] = [
+const slips: readonly Slip[] = [
   [/zone: (z\d)/g, 'zone: $1'],
   [/zone: z(\d)/g, 'zone: Z$1'],
   [/zone: z/g, 'zone: zz'],
@@ -37,46 +50,46 @@ const slips: readonly (readonly [right: string | RegExp, wrong: string])[] = [
 ];
 
 /** A topology with two stores on each machine, of which one machine has a mistake, and a plan. */
-const drawnClusters = fc
-  .record({
-    machines: fc.constantFrom(3, 6),
-    slip: fc.constantFrom(...slips),
-    terabytes: fc.constantFrom(1, 9),
-  })
-  .map(({ machines, slip, terabytes }): InputFile[] => {
-    const hosts = Array.from({ length: machines }, (_, at) => ({ zone: (at % 3) + 1, n: at + 1 }));
-    const stores = hosts.map(({ zone, n }) =>
-      [0, 1]
-        .map(
-          (at) => `  - host: 10.0.${zone}.${n}
+function clusterOf(machines: number, slip: Slip, terabytes: number): InputFile[] {
+  const hosts = Array.from({ length: machines }, (_, at) => ({ zone: (at % 3) + 1, n: at + 1 }));
+  const stores = hosts.map(({ zone, n }) =>
+    [0, 1]
+      .map(
+        (at) => `  - host: 10.0.${zone}.${n}
     port: 2016${at}
     status_port: 2018${at}
     config:
       log.level: warn
       server.labels: { zone: z${zone}, host: h${n} }
 `,
-        )
-        .join(''),
-    );
-    const three = (last: number) => [1, 2, 3].map((zone) => `  - host: 10.0.${zone}.${last}\n`).join('');
-    const topology = `server_configs:
+      )
+      .join(''),
+  );
+  const three = (last: number) => [1, 2, 3].map((zone) => `  - host: 10.0.${zone}.${last}\n`).join('');
+  const topology = `server_configs:
   pd:
     replication.location-labels: [zone, host]
 pd_servers:
 ${three(20)}tidb_servers:
 ${three(20)}tikv_servers:
 ${stores.with(-1, stores.at(-1)?.replace(...slip) ?? '').join('')}`;
-    const plan = `version: v8.5.0
+  const plan = `version: v8.5.0
 workload: { data: ${terabytes} TB, qps: 4000 }
 hardware:
   tikv: { cpu: 32, memory: 128 GiB, disk: 2 TB }
   tidb: { cpu: 32, memory: 128 GiB, disk: 2 TB }
 `;
-    return [
-      { path: 'topology.yaml', text: topology },
-      { path: 'topology.plan.yaml', text: plan },
-    ];
-  });
+  return [
+    { path: 'topology.yaml', text: topology },
+    { path: 'topology.plan.yaml', text: plan },
+  ];
+}
+
+const drawnClusters = fc
+  .tuple(fc.constantFrom(3, 6), fc.constantFrom(...slips), fc.constantFrom(1, 9))
+  .map((drawn) => clusterOf(...drawn));
+
+const smallCluster = clusterOf(3, [/host: h/g, 'hots: h'], 1);
 
 const sample = (...paths: string[]) =>
   paths.map((path) => ({ path: path.replace(/.*\//, ''), text: readFileSync(`samples/${path}`, 'utf8') }));
@@ -107,13 +120,13 @@ const counts = { plain: 0, styled: 0 };
 /** The edits for the plain form of the files of one test, which all its styles share. */
 const plainEdits = new Map<string, (Offered & { readonly effect: ReturnType<typeof effectOf> })[]>();
 
-/** Checks each edit that is offered for the files in a style against those for their plain form. */
+/** Checks each edit that is offered for the files in a style against those for their plain form. Returns false if none is. */
 function compare(
   offer: (files: readonly InputFile[]) => Offered[],
   files: readonly InputFile[],
   style: Style,
   seed: number,
-) {
+): boolean {
   const plainFiles = inStyle(files, plainStyle, 0).map((file) =>
     style.json ? { ...file, text: file.text.replace(/^# regionwise.*\n/gm, '') } : file,
   );
@@ -125,7 +138,6 @@ function compare(
   const styled = offer(inStyle(files, style, seed)).filter(ofYaml);
   counts.plain += new Set(plain.map(({ kind }) => kind)).size;
   counts.styled += new Set(styled.map(({ kind }) => kind)).size;
-  fc.pre(styled.length > 0);
   for (const one of styled) {
     const shown = [
       `${one.kind}: ${one.title}`,
@@ -147,6 +159,7 @@ function compare(
       );
     for (const change of one.changes) assertSameStyle(change, style, shown);
   }
+  return styled.length > 0;
 }
 
 function assertSameStyle({ before, after }: Offered['changes'][number], style: Style, shown: string): void {
@@ -169,27 +182,36 @@ function assertSameStyle({ before, after }: Offered['changes'][number], style: S
 describe('an edit does the same in every style of YAML', () => {
   afterEach(() => plainEdits.clear());
 
-  for (const { code, example } of pagesOf(documentedRules)) {
+  for (const { code, example } of pagesOf(someOf(documentedRules, 25))) {
     const files = exampleFiles(example, example.bad);
     if (!files.every(hasPlainForm) || !offeredFixes(files).some(ofYaml)) continue;
     it(`the fixes for the example of ${code} have the same effect`, () =>
       fc.assert(
-        fc.property(styles, fc.nat(), (style, seed) => compare(offeredFixes, files, style, seed)),
-        runs(3, 2),
+        // A rule may refuse its fix where values are shared, and `fc.pre` must not reject an example.
+        fc.property(styles, fc.nat(), (style, seed) =>
+          fc.pre(compare(offeredFixes, files, style, seed) || style === mixedStyle),
+        ),
+        { ...costlyRuns(3, 2), examples: [[mixedStyle, 1]] },
       ));
   }
 
   it('the fixes for random clusters have the same effect', () =>
     fc.assert(
-      fc.property(drawnClusters, styles, fc.nat(), (...drawn) => compare(offeredFixes, ...drawn)),
-      runs(60, 2),
+      fc.property(drawnClusters, styles, fc.nat(), (...drawn) => fc.pre(compare(offeredFixes, ...drawn))),
+      {
+        ...costlyRuns(60, 2),
+        examples: [
+          [smallCluster, mixedStyle, 1],
+          [smallCluster, { ...plainStyle, json: true }, 1],
+        ],
+      },
     ));
 
   it('Apply, Add to topology and the chips have the same effect', () => {
     const clusters = fc.oneof(drawnClusters, fc.constantFrom(...samples));
     fc.assert(
-      fc.property(clusters, styles, fc.nat(), (...drawn) => compare(offeredButtons, ...drawn)),
-      runs(15, 2),
+      fc.property(clusters, styles, fc.nat(), (...drawn) => fc.pre(compare(offeredButtons, ...drawn))),
+      { ...costlyRuns(15, 2), examples: [[smallCluster, mixedStyle, 1]] },
     );
   });
 
