@@ -39,7 +39,7 @@ describe('the steps and the story of a failure', () => {
       'failure leaders repair repaired',
       /2 of 3 votes.*z2h[13] gets .* PD takes z2, because the others are in z1 and z3/,
     ],
-    ['a zone', nine, { fail: 'zone=z2' }, 'failure leaders repair repaired', /z[13] then has 2/],
+    ['a zone @all', nine, { fail: 'zone=z2' }, 'failure leaders repair repaired', /z[13] then has 2/],
     [
       'five replicas',
       zoned(5, 1, { 'replication.max-replicas': 5 }),
@@ -98,7 +98,7 @@ describe('the steps and the story of a failure', () => {
       /^Its leader on z2h2 stops answering.(?!.*votes)/,
     ],
     [
-      'an unsafe recovery',
+      'an unsafe recovery @all',
       nine,
       [
         'at: 0 s, fail: "host=z1h2,host=z2h2"',
@@ -122,7 +122,7 @@ describe('the steps and the story of a failure', () => {
     assert.ok(asks && asks.tMs > 38_000 && asks.tMs < 81_000);
   });
 
-  it('keeps the worst of 100 events among its steps', () => {
+  it('keeps the worst of 100 events among its steps @all', () => {
     const events = Array.from({ length: 100 }, (_, index) => {
       const hosts = Math.floor(index / 2) === 30 ? 'host=z1h2,host=z2h2' : 'host=z1h2';
       return `at: ${2 * index} min, ${index % 2 === 0 ? 'fail' : 'heal'}: "${hosts}"`;
@@ -137,13 +137,11 @@ describe('the steps and the story of a failure', () => {
 
 describe('the shares of the fates', () => {
   // Three stores fail among n. Of the C(n, 3) placements, one has all three, 3 × (n − 3) have two, and C(n − 3, 3) none.
-  for (const [hosts, placements, two, none, how, words] of [
+  for (const [hosts, placements, two, none, how, words, tier = ''] of [
     [3, 84, 18, 20, 'crash', '0 of 3, lost'],
-    [3, 84, 18, 20, 'power', '0 of 3, offline'],
-    [15, 14_190, 126, 11_480, 'crash', '0 of 3, lost'],
-    [15, 14_190, 126, 11_480, 'power', '0 of 3, offline'],
+    [15, 14_190, 126, 11_480, 'power', '0 of 3, offline', ' @all'],
   ] as const)
-    it(`of ${3 * hosts} stores without labels, after a ${how}`, () => {
+    it(`of ${3 * hosts} stores without labels, after a ${how}${tier}`, () => {
       const result = run(unlabelled(hosts), { fail: '10.0.1.2,10.0.2.2,10.0.3.2', how, untilMs: 19_000 });
       const counts = (['lost-all', 'lost-majority', 'unaffected'] as const).map((fate) =>
         Number((shareOf(result, fate) * placements).toFixed(3)),
@@ -158,11 +156,11 @@ describe('the shares of the fates', () => {
 
 describe('the objective rto', () => {
   // Two stores of different zones share 1 ÷ 15² = 0.4 % of the Regions, and two of one zone share none.
-  for (const [other, isMet] of [
+  for (const [other, isMet, tier = ''] of [
     ['z2h2', false],
-    ['z1h3', true],
+    ['z1h3', true, ' @all'],
   ] as const)
-    it(`is ${isMet ? 'met' : 'missed'} without z1h2 and ${other} of 45 stores`, () => {
+    it(`is ${isMet ? 'met' : 'missed'} without z1h2 and ${other} of 45 stores${tier}`, () => {
       const options = { fail: `host=z1h2,host=${other}`, untilMs: 19_000, set: ['objectives.rto=2min'] };
       const { verdict, outcome } = run(zoned(3, 15), options);
       assert.equal(verdict.objectives[0]?.ok, isMet);

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { simulateScenario } from '#core/commands/simulate';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
 import { size } from '../../lazy-size/command';
 
@@ -85,10 +85,10 @@ describe('the curve of the limit that decides', () => {
       }
     });
     const unlikely = { data: 200, growth: 70, qps: 16_980, hosts: 2, survive: 'zone' } as const;
-    fc.assert(agrees, { ...runs(25, 2), examples: [[unlikely]] });
+    fc.assert(agrees, { ...costlyRuns(25, 2), examples: [[unlikely]] });
   });
 
-  it('gives the headline of a simulated year of growth', () => {
+  it('gives the headline of a simulated year of growth @all', () => {
     // PD and TiDB share these disks. With 8 GB a day, one is full before the year ends.
     const workload = 'data: 1 TB, growth: 7 GB/day, qps: 100';
     const scenario = {

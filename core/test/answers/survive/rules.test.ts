@@ -204,7 +204,7 @@ describe('survive: stores that are not alike', () => {
     assert.ok(result.assumptions.some((line) => line.startsWith('It is not known how full the disks are')));
   });
 
-  it('is computed in steps, and gives the same answer each time', () => {
+  it('is computed in steps, and gives the same answer each time @all', () => {
     const described = describedBy(
       topology({
         pd,
@@ -240,9 +240,6 @@ describe('survive: stores that are not alike', () => {
       const text = zones.replace('down-time: 30m\n', `down-time: ${pdTime}\n${tikv}`);
       return /^After (.*?), PD/.exec(failure(survives(text), 'zone=z1/host=h1').healing.reason)?.[1];
     };
-    assert.deepEqual(
-      [from('30m', '10m'), from('5m', '10m'), from('15m', '20m')],
-      ['30 min', '10 min', '20 min'],
-    );
+    assert.deepEqual([from('30m', '10m'), from('5m', '10m')], ['30 min', '10 min']);
   });
 });

@@ -4,7 +4,8 @@ import { hourlyPriceOf } from '#core/base/facts/clouds/cloud';
 import { machineType, machineTypesOf } from '#core/base/facts/clouds/machine-types';
 import { clouds, priceList, priceListNames } from '#core/base/facts/clouds/price-lists';
 import { check } from '#core/check/check';
-import { read } from '../../../generate/plan/pasted';
+import { sizeDescribed } from '#core/commands/size';
+import { openWorkspace } from '#core/workspace/workspace';
 
 const servers = (subnet: number, count: number, more = (_index: number) => '') =>
   Array.from({ length: count }, (_, index) => `{ host: 10.0.${subnet}.${index + 1}${more(index)} }`).join(
@@ -21,9 +22,14 @@ const filesOf = (plan: string, text = topology()) => [
   { path: 'topology.yaml', text },
   { path: 'topology.plan.yaml', text: plan },
 ];
-const sized = (plan: string, text?: string) => read(filesOf(plan, text)).size;
 const planOf = (prices: string, tikv: string, more = '') =>
   `prices: { list: ${prices} }\nhardware: { tikv: { ${tikv} }${more} }\n`;
+
+function sized(plan: string, text?: string) {
+  const { clusters, plans } = openWorkspace(filesOf(plan, text));
+  const cluster = clusters[0] ?? assert.fail('no cluster');
+  return sizeDescribed(cluster, plans.get(cluster), 'en');
+}
 
 /** The sources round the price of each machine to cents. */
 function assertNear(actual: number | null | undefined, expected: number) {
@@ -125,10 +131,22 @@ formulas: { crossing_traffic: 1 MiB/s, mean_load: 1 }`);
 
   const load = 'workload: { qps: 1000, data: 100 GB }';
   const monitored = `${topology()}monitoring_servers: [{ host: 10.0.4.1 }]\n`;
-  for (const [title, plan, text, named] of [
-    ['a type of another cloud', planOf('gcp', 'type: m6i.4xlarge'), topology(), /m6i\.4xlarge/],
-    ['a family without a price', planOf('gcp', 'type: t2d-standard-16'), topology(), /t2d-standard-16/],
-    ['a family in a region', planOf('gcp/europe-west10', 'type: n4-standard-16'), topology(), /west10.*n4/],
+  for (const [title, plan, text, named, tier = ''] of [
+    ['a type of another cloud', planOf('gcp', 'type: m6i.4xlarge'), topology(), /m6i\.4xlarge/, ' @all'],
+    [
+      'a family without a price',
+      planOf('gcp', 'type: t2d-standard-16'),
+      topology(),
+      /t2d-standard-16/,
+      ' @all',
+    ],
+    [
+      'a family in a region',
+      planOf('gcp/europe-west10', 'type: n4-standard-16'),
+      topology(),
+      /west10.*n4/,
+      ' @all',
+    ],
     ['an unknown type', planOf('gcp', 'type: z9-huge-16, cpu: 16, memory: 64 GiB'), topology(), /z9-huge-16/],
     [
       'a companion',
@@ -138,7 +156,7 @@ formulas: { crossing_traffic: 1 MiB/s, mean_load: 1 }`);
     ],
     ['traffic between regions', planOf('gcp', 'cpu: 16'), topology('region'), /between regions/],
   ] as const)
-    it(`has no total, and names the price that is missing for ${title}`, () => {
+    it(`has no total, and names the price that is missing for ${title}${tier}`, () => {
       const { bill, costPerMonth, billToday, priceSource, figures } = sized(plan + load, text);
       assert.deepEqual([bill, costPerMonth, billToday], [[], null, undefined]);
       assert.ok(!figures.some(({ name }) => name === 'total.cost'));
