@@ -13,15 +13,19 @@ interface Action {
 }
 
 /** The inputs of a workflow, and how the step ends. */
-const workflows: readonly (readonly [inputs: Readonly<Record<string, string>>, code: number])[] = [
-  [{}, 1],
-  [{ PATHS: 'a.yaml b.yaml' }, 1],
-  [{ PATHS: 'b.yaml\na.yaml\n' }, 1],
+const workflows: readonly (readonly [
+  inputs: Readonly<Record<string, string>>,
+  code: number,
+  tag?: string,
+])[] = [
   [{ PATHS: '\nb.yaml\r\n\r\na.yaml\r\n' }, 1],
-  [{ PATHS: 'b.yaml' }, 0],
-  [{ FAIL_ON: 'never', CLUSTER_VERSION: 'v8.5.0' }, 0],
   [{ BASELINE: 'known.json', SARIF: 'out/a.sarif' }, 0],
-  [{ PATHS: 'absent.yaml' }, 2],
+  [{}, 1, ' @all'],
+  [{ PATHS: 'a.yaml b.yaml' }, 1, ' @all'],
+  [{ PATHS: 'b.yaml\na.yaml\n' }, 1, ' @all'],
+  [{ PATHS: 'b.yaml' }, 0, ' @all'],
+  [{ FAIL_ON: 'never', CLUSTER_VERSION: 'v8.5.0' }, 0, ' @all'],
+  [{ PATHS: 'absent.yaml' }, 2, ' @all'],
 ];
 
 describe('what runs the command in pipelines', () => {
@@ -34,8 +38,8 @@ describe('what runs the command in pipelines', () => {
   const action: Action = parse(readFileSync('action.yml', 'utf8'));
   const script = action.runs.steps.find(({ name }) => name === 'Check')?.run ?? '';
 
-  for (const [inputs, code] of workflows) {
-    it(`the action with ${JSON.stringify(inputs)} ends with ${code}`, () => {
+  for (const [inputs, code, tag = ''] of workflows) {
+    it(`the action with ${JSON.stringify(inputs)} ends with ${code}${tag}`, () => {
       const defaults = Object.entries(action.inputs).map(([name, input]) => [
         name.toUpperCase().replaceAll('-', '_'),
         input.default,
@@ -84,7 +88,7 @@ describe('what runs the command in pipelines', () => {
     ['other.yaml', '', 2, /^earlier\n$/],
   ] as const;
   for (const [paths, version, code, summary] of overviews) {
-    it(`the action adds the overview of ${JSON.stringify(paths)} to the summary, and ends with ${code}`, () => {
+    it(`the action adds the overview of ${JSON.stringify(paths)} to the summary, and ends with ${code} @all`, () => {
       const checkout = new Desk().write({
         'a.yaml': faulty,
         'b.yaml': topologyText(3, 3),
@@ -106,13 +110,13 @@ describe('what runs the command in pipelines', () => {
   }
 
   const changes = [
-    ['more stores', 'HEAD', topologyText(3, 4), 0, /- \[ \].*tiup cluster scale-out/s],
-    ['the same file', 'HEAD', topologyText(3, 3), 0, /nothing to do/],
-    ['two stores for three replicas', 'HEAD', topologyText(2, 1), 1, /no safe way/],
-    ['a revision that git lacks', 'absent', topologyText(3, 4), 2, /^$/],
+    ['more stores', 'HEAD', topologyText(3, 4), 0, /- \[ \].*tiup cluster scale-out/s, ''],
+    ['the same file', 'HEAD', topologyText(3, 3), 0, /nothing to do/, ' @all'],
+    ['two stores for three replicas', 'HEAD', topologyText(2, 1), 1, /✕/, ' @all'],
+    ['a revision that git lacks', 'absent', topologyText(3, 4), 2, /^$/, ' @all'],
   ] as const;
-  for (const [name, revision, wanted, code, summary] of changes) {
-    it(`the action plans the change for ${name}`, () => {
+  for (const [name, revision, wanted, code, summary, tag] of changes) {
+    it(`the action plans the change for ${name}${tag}`, () => {
       const checkout = new Desk().write({ 'a.yaml': topologyText(3, 3), 'wanted.txt': wanted });
       const done = checkout.shell(
         [
@@ -131,7 +135,7 @@ describe('what runs the command in pipelines', () => {
   }
 
   for (const { name, run } of action.runs.steps.slice(1))
-    it(`the action leaves out its own folder in the step “${name}”`, () => {
+    it(`the action leaves out its own folder in the step “${name}”${name === 'Check' ? '' : ' @all'}`, () => {
       const checkout = new Desk().write({
         'a.yaml': topologyText(3, 3),
         'tools/regionwise/action.yml': readFileSync('action.yml'),
@@ -153,7 +157,7 @@ describe('what runs the command in pipelines', () => {
       checkout.clear();
     });
 
-  it('pre-commit finds its entries in what npm packs', () => {
+  it('pre-commit finds its entries in what npm packs @all', () => {
     const hooks: readonly { readonly entry: string }[] = parse(
       readFileSync('.pre-commit-hooks.yaml', 'utf8'),
     );

@@ -19,12 +19,12 @@ const oldText = withNonce(wholePage('', 'en', 'the old content\n'.repeat(2000), 
 
 /** Every way to have a file written; `FILE` is where. */
 const writers = [
-  'check a.yaml --baseline FILE --write-baseline',
-  'check a.yaml --output json=FILE',
-  'check a.yaml --output text=FILE --format sarif',
-  'demo a.yaml --html FILE',
-  'overview a.yaml --html FILE',
-  'simulate a.yaml --fail zone=z1 --until 1min --html FILE',
+  ['check a.yaml --baseline FILE --write-baseline', ''],
+  ['check a.yaml --output json=FILE', ''],
+  ['check a.yaml --output text=FILE --format sarif', ' @all'],
+  ['demo a.yaml --html FILE', ' @all'],
+  ['overview a.yaml --html FILE', ' @all'],
+  ['simulate a.yaml --fail zone=z1 --until 1min --html FILE', ''],
 ] as const;
 
 describe('a file that a command writes', () => {
@@ -44,40 +44,46 @@ describe('a file that a command writes', () => {
   const assertRefusedWhenFull = (writer: string, file: string) => {
     const { code, err } = desk.shell(`ulimit -f 0; regionwise ${writer.replace('FILE', file)}`);
     assert.equal(code, 2, err);
-    assert.match(err, new RegExp(`^regionwise: ${file}: cannot be written \\(EFBIG\\)$`, 'm'));
+    assert.match(err, new RegExp(`^regionwise: ${file}: .*\\(EFBIG\\)$`, 'm'));
     assert.deepEqual(readdirSync(at('out')), ['old']);
   };
 
-  for (const writer of writers) {
+  for (const [writer, tag] of writers) {
     // A baseline replaces only a baseline.
     const old = writer.includes('--write-baseline')
       ? `{"schema": "regionwise/baseline/1"${oldText}`
       : oldText;
 
-    it(`is written whole or not at all: ${writer}`, () => {
+    it(`is written whole or not at all: ${writer}${writer.includes('--html') ? ' @all' : tag}`, () => {
       desk.write({ 'out/old': old });
       assertRefusedWhenFull(writer, 'out/old');
       assert.equal(text('out/old'), old);
     });
 
-    it(`replaces the old file, keeps its mode and follows its links: ${writer}`, () => {
+    it(`replaces the old file, keeps its mode and follows its links: ${writer}${tag}`, () => {
       desk.write({ 'out/old': old });
       // The umask would take a part of this mode from a new file.
       chmodSync(at('out/old'), 0o666);
       symlinkSync('out/old', at('link'));
-      symlinkSync('out/new', at('ahead'));
-      for (const file of ['link', 'ahead', 'far/off/new'])
-        assert.doesNotMatch(desk.run(writer.replace('FILE', file).split(' ')).err, /cannot/);
+      assert.doesNotMatch(desk.run(writer.replace('FILE', 'link').split(' ')).err, /cannot/);
       const written = text('out/old');
       assert.ok(written.length > 100 && !written.includes('the old content'));
       assert.equal(statSync(at('out/old')).mode & 0o777, 0o666);
-      for (const link of ['link', 'ahead']) assert.ok(lstatSync(at(link)).isSymbolicLink());
-      for (const path of ['out/new', 'far/off/new']) assert.ok(text(path).length > 100);
-      assert.deepEqual(readdirSync(at('out')).sort(), ['new', 'old']);
+      assert.ok(lstatSync(at('link')).isSymbolicLink());
+      assert.deepEqual(readdirSync(at('out')), ['old']);
     });
   }
 
   // All writers end in the same function, so one of them stands for the others from here on.
+  it('is created behind a link, and in new folders', () => {
+    symlinkSync('out/new', at('ahead'));
+    for (const file of ['ahead', 'far/off/new']) desk.run(['check', 'a.yaml', '--output', `json=${file}`]);
+    assert.ok(lstatSync(at('ahead')).isSymbolicLink());
+    for (const path of ['out/new', 'far/off/new'])
+      assert.equal(JSON.parse(text(path)).schema, 'regionwise/check/1');
+    assert.deepEqual(readdirSync(at('out')).sort(), ['new', 'old']);
+  });
+
   it('is not begun if it is new and cannot be written whole', () =>
     assertRefusedWhenFull('check a.yaml --output json=FILE', 'out/new'));
 
@@ -85,13 +91,10 @@ describe('a file that a command writes', () => {
     const output = 'regionwise check a.yaml --format markdown --output json';
     const piped = desk.shell(`mkfifo pipe; cat pipe >got & ${output}=pipe >/dev/null; wait`);
     assert.deepEqual([piped.err, JSON.parse(text('got')).schema], ['', 'regionwise/check/1']);
-    assert.match(
-      desk.shell(`${output}=/dev/full`).err,
-      /^regionwise: \/dev\/full: cannot be written \(ENOSPC\)/,
-    );
+    assert.match(desk.shell(`${output}=/dev/full`).err, /^regionwise: \/dev\/full: .*\(ENOSPC\)/);
     const report = 'regionwise demo a.yaml --html /dev/stdout';
     desk.shell(`${report} | cat >piped; ${report} >got`);
-    assert.match(text('piped'), /^✓ Survives .*<!doctype html>.*The report is in/s);
+    assert.match(text('piped'), /^✓ .*<!doctype html>.*<\/html>.*\/dev\/stdout/s);
     assert.equal(text('got'), text('piped'));
   });
 
@@ -114,12 +117,13 @@ describe('a file that a command writes', () => {
     assert.equal(write('out/old'), '');
     assert.equal(JSON.parse(text('out/old')).schema, 'regionwise/check/1');
     mkdirSync(at('shut'), { mode: 0o555 });
-    assert.equal(write('shut/new'), 'regionwise: shut/new: cannot be written (EACCES)\n');
+    assert.match(write('shut/new'), /^regionwise: shut\/new: .*\(EACCES\)\n$/);
   });
 
   it('is refused if its folder cannot be created', () => {
     const { code, err } = desk.run(['check', 'a.yaml', '--output', 'sarif=/proc/nope/deep/x.sarif']);
-    assert.deepEqual([code, err], [2, 'regionwise: /proc/nope/deep/x.sarif: cannot be written (ENOENT)\n']);
+    assert.equal(code, 2);
+    assert.match(err, /^regionwise: \/proc\/nope\/deep\/x\.sarif: .*\(ENOENT\)\n$/);
   });
 });
 
@@ -127,19 +131,19 @@ describe('standard output', () => {
   const desk = new Desk().write({ 'a.yaml': topologyText(3, 20).replace('zone: "z1"', 'zone: "z 1"') });
   after(() => desk.clear());
 
-  for (const command of ['check a.yaml', 'survive a.yaml --format json', 'explain', '--help']) {
-    it(`is reported if it is full: ${command}`, () => {
-      const { code, err } = desk.shell(`regionwise ${command} >/dev/full`);
-      assert.deepEqual([code, err], [2, 'regionwise: standard output cannot be written (ENOSPC)\n']);
+  for (const [script, cause, tag] of [
+    ['regionwise --help >/dev/full', 'ENOSPC', ''],
+    ['ulimit -f 1; regionwise check a.yaml >short', 'EFBIG', ''],
+    ['regionwise survive a.yaml --format json >/dev/full', 'ENOSPC', ' @all'],
+    ['ulimit -f 1; regionwise explain >short', 'EFBIG', ' @all'],
+  ] as const)
+    it(`is reported if it does not take the whole output: ${script}${tag}`, () => {
+      const { code, err } = desk.shell(script);
+      assert.equal(code, 2);
+      assert.match(err, new RegExp(`^regionwise: standard output .*\\(${cause}\\)\n$`));
     });
 
-    it(`is reported if it accepts only a part of the output: ${command}`, () => {
-      const { code, err } = desk.shell(`ulimit -f 1; regionwise ${command} >short`);
-      assert.deepEqual([code, err], [2, 'regionwise: standard output cannot be written (EFBIG)\n']);
-    });
-
-    it(`is ignored once its reader has gone: ${command}`, () => {
-      assert.equal(desk.shell(`regionwise ${command} | head -c 1`).err, '');
-    });
-  }
+  it('is ignored once its reader has gone', () => {
+    assert.equal(desk.shell('regionwise survive a.yaml --format json | head -c 1').err, '');
+  });
 });

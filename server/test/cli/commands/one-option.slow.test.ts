@@ -8,6 +8,7 @@ import { quickRemedies } from '#core/commands/size';
 import { sizeLenses } from '#core/editor';
 import { chosenRemedy, type SizeResult } from '#core/model';
 import { open } from '#core/workspace/open';
+import { someOf } from '../../../../core/test/answers/some-of';
 import { runInProcess } from '../in-process';
 
 const folder = 'server/test/acceptance/size';
@@ -21,6 +22,13 @@ const cases = readdirSync(folder).filter(
       'case.json,screens.txt,topology.plan.yaml,topology.yaml' &&
     existsSync(join(folder, name, 'screens.txt')) &&
     /^ {2}(?:\d {2})?(?:Add|Grow|Give each|Raise|Replace) /m.test(read(name, 'screens.txt')),
+);
+
+/** These recommend nodes with a lead time, nodes of several roles, a setting and a mix with larger disks, or rest on a guess. */
+const examples = ['dated-lead-time-1', 'one-store-1', 'capped-store-1', 'cheapest-mix-1', 'storage-new-2'];
+const others = someOf(
+  cases.filter((name) => !examples.includes(name)),
+  6,
 );
 
 const dateIn = (text: string) => /\bnow\b|\b(?:before|by) (?:\d+ )?[A-Z][a-z]+(?: \d{4})?/.exec(text)?.[0];
@@ -44,8 +52,8 @@ const actionsIn = (screen: string) =>
 describe('the recommended option of size', () => {
   it('is checked on many cases', () => assert.ok(cases.length > 20, `${cases.length}`));
 
-  for (const name of cases)
-    it(`is the same at every entrance in ${name}`, async () => {
+  for (const name of [...examples, ...others])
+    it(`is the same at every entrance in ${name}${others.includes(name) ? ' @all' : ''}`, async () => {
       const results: object[] = [];
       const run = async (command: string, ...flags: readonly string[]) =>
         (

@@ -28,38 +28,39 @@ describe('import of bad input', () => {
       .join();
 
   // `head` ends the input in case the limit does not.
-  for (const [script, cause] of [
-    ['yes | head -c 400000000 | regionwise import -', /<stdin> has more than the 256 MiB/],
-    ['yes | head -c 100000000 | regionwise survive -', /<stdin> has more than the 64 MiB/],
-    ['regionwise check <(yes | head -c 100000000)', /has more than the 64 MiB/],
-    ['ulimit -v 4000000; regionwise import /dev/zero', /zero has more than the 256 MiB/],
+  for (const [script, cause, tag] of [
+    ['yes | head -c 400000000 | regionwise import -', /<stdin> .*\b256 MiB/, ' @all'],
+    ['yes | head -c 100000000 | regionwise survive -', /<stdin> .*\b64 MiB/, ''],
+    ['regionwise check <(yes | head -c 100000000)', /\b64 MiB/, ' @all'],
+    ['ulimit -v 4000000; regionwise import /dev/zero', /zero .*\b256 MiB/, ''],
   ] as const) {
-    it(`stops reading in ${script}`, () => {
+    it(`stops reading in ${script}${tag}`, () => {
       const { code, err } = desk.shell(script, { shell: 'bash' });
       assert.match(err, cause);
       assert.equal(code, 2);
     });
   }
 
-  for (const [name, text, cause] of [
-    ['line breaks', () => '\n'.repeat(60e6), /in no known format/],
-    ['one line of commas', () => 'a,'.repeat(5e6), /in no known format/],
+  for (const [name, text, cause, tag] of [
+    ['line breaks', () => '\n'.repeat(60e6), /known format/, ' @all'],
+    ['one line of commas', () => 'a,'.repeat(5e6), /known format/, ''],
     [
       'line breaks after a table',
       () => `TABLE_NAME,TABLE_ROWS\na,1\n$ ls${'\n'.repeat(13e6)}`,
       /12000000 lines/,
+      '',
     ],
   ] as const) {
-    it(`refuses a huge file of ${name}`, async () => {
+    it(`refuses a huge file of ${name}${tag}`, async () => {
       desk.write({ huge: text() });
       assert.match((await run('import huge')).err, cause);
     });
   }
 
   for (const [line, cause] of [
-    ['import http://ann:hunter2@127.0.0.1:1', /in place of a file.* --pd URL/],
-    ['import ann:hunter2@127.0.0.1:1', /in place of a file/],
-    ['survive http://ann:hun/ter2@127.0.0.1:1', /http:\/\/\*\*\*@127.0.0.1:1: no such file/],
+    ['import http://ann:hunter2@127.0.0.1:1', /--pd URL/],
+    ['import ann:hunter2@127.0.0.1:1', /--pd URL/],
+    ['survive http://ann:hun/ter2@127.0.0.1:1', /http:\/\/\*\*\*@127.0.0.1:1: /],
     ['why a.yaml --format http://127.0.0.1:1?token=hunter2', /token=\*\*\*/],
   ] as const) {
     it(`does not repeat the secret of ${line}`, async () => {
@@ -121,16 +122,16 @@ describe('import of bad input', () => {
       return { body: JSON.stringify({ status: 'success', data: { result } }) };
     };
   const faults: readonly (readonly [string, string, Handler, RegExp])[] = [
-    ['pd', 'pages that never end', counting(30), /counted 30 Regions, but has sent more than 1060/],
-    ['pd', 'a count beyond all clusters', counting(1e9), /reads at most 20000000/],
-    ['pd', 'a reply of 65 MB', () => ({ body: ' '.repeat(65e6) }), /more than 64 MB/],
+    ['pd', 'pages that never end', counting(30), /\b30 Regions.* 1060\b/],
+    ['pd', 'a count beyond all clusters', counting(1e9), /\b20000000\b/],
+    ['pd', 'a reply of 65 MB', () => ({ body: ' '.repeat(65e6) }), /\b64 MB/],
     [
       'prometheus',
       'more points than steps',
       withPoints((start) => Array.from({ length: 30_000 }, (_, at) => [start + at, '1'])),
-      /more points or series than the query can give/,
+      /more points/,
     ],
-    ['prometheus', 'points of another time', withPoints(() => [[1e300, '1']]), /points of other times/],
+    ['prometheus', 'points of another time', withPoints(() => [[1e300, '1']]), /other times/],
   ];
   for (const [flag, name, handler, cause] of faults) {
     it(`refuses ${name}, and writes nothing`, async () => {

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
+import { someOf } from '../../../../core/test/answers/some-of';
 import {
   type Answer,
   ask,
@@ -103,18 +104,21 @@ describe('a damaged file of a sample improves no mark and no exit code in silenc
   const names = readdirSync('samples').filter(
     (name) => !['README.md', 'changes', 'scenarios'].includes(name),
   );
-  for (const [index, name] of names.entries())
-    describe(name, () => {
-      const files = sampleFiles(name);
-      const paths = Object.keys(files).filter((path) => !/\.csv$|^tight\//.test(path));
-      const main = paths.find((path) => /^(?:topology|(?:tidb-)?cluster)\.yaml$/.test(path)) ?? '';
-      const gates = ['survive PATH --require host', 'check PATH'];
-      for (const [other, path] of paths.entries())
-        assertNoSilentGain(
-          files,
-          path,
-          (at) => ((at + index + other) % 4 === 0 ? gates : gates.slice(1)),
-          main,
-        );
-    });
+  const rows = names.flatMap((name, index) => {
+    const files = sampleFiles(name);
+    const paths = Object.keys(files).filter((path) => !/\.csv$|^tight\//.test(path));
+    const main = paths.find((path) => /^(?:topology|(?:tidb-)?cluster)\.yaml$/.test(path)) ?? '';
+    return paths.map((path, other) => ({ name, files, path, main, turn: index + other }));
+  });
+  // These have something to hide: a mistake in the rules, and one in a topology with a plan.
+  const isExample = ({ name }: { name: string }) => ['rule-nowhere', 'one-letter'].includes(name);
+  const others = someOf(
+    rows.filter((row) => !isExample(row)),
+    6,
+  );
+  const gates = ['survive PATH --require host', 'check PATH'];
+  for (const { name, files, path, main, turn } of [...rows.filter(isExample), ...others])
+    describe(isExample({ name }) ? name : `${name} @all`, () =>
+      assertNoSilentGain(files, path, (at) => ((at + turn) % 4 === 0 ? gates : gates.slice(1)), main),
+    );
 });

@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { sizeLazily } from '#core/commands/library/size';
 import type { SizeResult } from '#core/index';
 import { sizeSummary } from '#core/present/summaries/size';
+import { someOf } from '../../../../core/test/answers/some-of';
 import { eachValueOnce } from '../../../../tools/mocha/combinations';
 import { answersOf, assertAnswersFit, resultOf } from './answers';
 import { print } from './one-screen';
@@ -39,8 +40,17 @@ const samples = readdirSync('samples').filter(
   (name) => !['README.md', 'changes', 'scenarios'].includes(name),
 );
 
-for (const [sample, language] of eachValueOnce([...samples, 'scenarios'], ['en', 'zh-cn'] as const))
-  describe(`the answers for samples/${sample}, in ${language}`, () => {
+const rows = eachValueOnce([...samples, 'scenarios'], ['en', 'zh-cn'] as const);
+
+/** These are a cluster of TiUP, one that grows, and one on Kubernetes without a plan. */
+const isExample = (sample: string) => ['three-zones', 'growing', 'kubernetes'].includes(sample);
+const others = someOf(
+  rows.filter(([sample]) => !isExample(sample)),
+  4,
+);
+
+for (const [sample, language] of [...rows.filter(([sample]) => isExample(sample)), ...others])
+  describe(`the answers for samples/${sample}, in ${language}${isExample(sample) ? '' : ' @all'}`, () => {
     const answers = answersOf(filesOf(sample), language);
 
     // This sample is there for its scenarios.

@@ -6,8 +6,9 @@ import { groupBy } from '#core/base/collections/maps';
 import type { InputFile } from '#core/index';
 import { width } from '#core/model/results/width';
 import { questions, tightRepair } from '../../../../core/test/answers/agreement/drawn';
+import { someOf } from '../../../../core/test/answers/some-of';
 import { eachPair } from '../../../../tools/mocha/combinations';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { LanguageClient } from '../language-client';
 
 function filesOf(sample: string): InputFile[] {
@@ -21,8 +22,24 @@ const withoutPlans = (files: readonly InputFile[]) => files.filter(({ path }) =>
 const languages = ['en', 'zh-cn'];
 const samples = readdirSync('samples').filter((name) => name !== 'README.md');
 
-/** Each sample is shown in both languages, once with its plan and once without. */
-const sampleRows = eachPair(samples, languages, [true, false]);
+type Row = readonly [sample: string, language: string, hasPlan: boolean];
+
+const examples: readonly Row[] = [
+  ['three-zones', 'en', true],
+  ['growing', 'zh-cn', true],
+  ['full-disk', 'en', false],
+  ['kubernetes', 'zh-cn', false],
+];
+
+/** A deep run shows each sample in both languages, once with its plan and once without. */
+const others: readonly Row[] = someOf(eachPair(samples, languages, [true, false]), 9);
+
+const changes = [
+  ['en', 'workload: { data: 10 GB }', ''],
+  ['en', 'workload: { data: 900 TB }', ' @all'],
+  ['zh-cn', 'workload: { data: 900 TB }', ' @all'],
+  ['zh-cn', '', ' @all'],
+] as const;
 
 // One server has both languages, so that it starts and warms up once.
 describe('language server: a line of lenses has at most 70 columns', () => {
@@ -89,19 +106,23 @@ describe('language server: a line of lenses has at most 70 columns', () => {
       );
     };
 
-    for (const [name, , hasPlan] of sampleRows.filter((row) => row[1] === language))
-      it(`samples/${name}${hasPlan ? '' : ', without a plan'} (${language})`, () =>
-        assertFit(hasPlan ? filesOf(name) : withoutPlans(filesOf(name)), true));
+    for (const [rows, tag] of [
+      [examples, ''],
+      [others, ' @all'],
+    ] as const)
+      for (const [name, , hasPlan] of rows.filter((row) => row[1] === language))
+        it(`samples/${name}${hasPlan ? '' : ', without a plan'} (${language})${tag}`, () =>
+          assertFit(hasPlan ? filesOf(name) : withoutPlans(filesOf(name)), true));
 
     it(`holds for random clusters (${language})`, () =>
       fc.assert(
         fc.asyncProperty(questions, fc.boolean(), ({ files }, hasPlan) =>
           assertFit(hasPlan ? files : withoutPlans(files)),
         ),
-        { ...runs(10), examples: [[tightRepair, true]] },
+        { ...costlyRuns(10, 2), examples: [[tightRepair, true]] },
       ));
 
-    it(`a plan with every objective on one line (${language})`, () =>
+    it(`a plan with every objective on one line (${language})${language === 'en' ? '' : ' @all'}`, () =>
       assertFit([
         ...withoutPlans(filesOf('six-stores')),
         {
@@ -110,8 +131,8 @@ describe('language server: a line of lenses has at most 70 columns', () => {
         },
       ]));
 
-    for (const plan of ['', 'workload: { data: 10 GB }', 'workload: { data: 900 TB }']) {
-      it(`changed sections, with ${plan || 'no plan'} (${language})`, async () => {
+    for (const [, plan, tag] of changes.filter((row) => row[0] === language)) {
+      it(`changed sections, with ${plan || 'no plan'} (${language})${tag}`, async () => {
         const text = (name: string) => readFileSync(`samples/changes/${name}.yaml`, 'utf8');
         const deployed = {
           kind: 'file',

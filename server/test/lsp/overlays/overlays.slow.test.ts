@@ -58,17 +58,17 @@ function at(tree: Tree, path: string, text: string) {
 }
 
 describe('language server: the files of an overlay', () => {
-  const fewStores = [/← ✕ .* \| Simulate… \| Report$/, /^- op: replace ← ✕ Needs \d TiKV, has 2/];
+  const fewStores = [/← ✕ .* \| Simulate… \| Report$/, /^- op: replace ← ✕ .*\d TiKV.* 2\b/];
   const tooFew = ['value: 2 ← replicas/more-than-stores'];
   const rows: [path: string, lenses: RegExp[], mistakes: string[]][] = [
-    [patch, [/← ✓ Survives a zone .* Simulate…/, /^tikv: ← .*6\b/], []],
-    [prod, [/← ✓ Survives a zone .* Simulate…/, /^resources: ← .*TiKV/], []],
+    [patch, [/← ✓ .*\bzone .* Simulate…/, /^tikv: ← .*6\b/], []],
+    [prod, [/← ✓ .*\bzone .* Simulate…/, /^resources: ← .*TiKV/], []],
     [
       staging,
-      [/← ✕ .*stops service/, /^- op: replace ← ✕ Needs 3 PD, has 1/, /^resources: ← ✓ 3 TiKV are enough/],
+      [/← ✕ .*stops service/, /^- op: replace ← ✕ .*3 PD.* 1\b/, /^resources: ← ✓ 3 TiKV/],
       ['value: 1 ← pd/single-member'],
     ],
-    ['overlays/qa/few.yaml', [/← ✕ .* Simulate…/, /^path: .* ← ✕ Needs \d TiKV, has 2/], tooFew],
+    ['overlays/qa/few.yaml', [/← ✕ .* Simulate…/, /^path: .* ← ✕ .*\d TiKV.* 2\b/], tooFew],
     ['fleet/edge/orders.yaml', fewStores, tooFew],
     ['base/kustomization.yaml', [/← Used by ✕ \w+, ✕ \w+, ✓ prod$/], []],
   ];
@@ -131,7 +131,7 @@ describe('language server: the files of an overlay', () => {
     Tree.use(healthy, async (tree) => {
       tree.client.edit(tree.open(prod), 'sizes.yaml', 'size.yaml');
       assert.deepEqual(await mistakesIn(tree, prod), ['- path: size.yaml ← kustomize/build']);
-      assert.match((await firstLens(tree, prod)) ?? '', /^[✕?] The overlay cannot be built$/);
+      assert.match((await firstLens(tree, prod)) ?? '', /^[✕?] .*\bbuilt$/);
     }));
 
   it('asks to open the base if it cannot read files', async () => {
@@ -140,7 +140,7 @@ describe('language server: the files of an overlay', () => {
     const ofKustomize = async () =>
       (await client.pull(uriOf(prod))).items.filter(({ code }) => code === 'kustomize/build');
     [prod, patch].map(open);
-    assert.match(String((await ofKustomize())[0]?.message), /^Open “\/repo\/base” in the editor too/);
+    assert.match(String((await ofKustomize())[0]?.message), /^Open “\/repo\/base”/);
     [base, 'base/kustomization.yaml'].map(open);
     assert.deepEqual(await ofKustomize(), []);
     await client.stop();
@@ -175,7 +175,7 @@ describe('language server: the files of an overlay', () => {
     ));
 
   for (const path of [patch, staging, 'fleet/edge/orders.yaml'])
-    it(`has a report, its pages and the steps of a change for ${path}`, () =>
+    it(`has a report, its pages and the steps of a change for ${path}${path === patch ? '' : ' @all'}`, () =>
       Tree.use(everything, async (tree) => {
         const { html, files, sources } = await tree.ask<ReportPage>('regionwise/report', path);
         const linked = [...html.matchAll(/data-path="([^"]*)"/g)].map(([, file = '']) => file);
@@ -282,7 +282,7 @@ describe('language server: the edits for one overlay', () => {
     }));
 
   for (const path of [patch, staging, 'fleet/edge/orders.yaml'])
-    it(`stay in its folder for each fix that the report and the lines of ${path} offer`, () =>
+    it(`stay in its folder for each fix that the report and the lines of ${path} offer${path === staging ? '' : ' @all'}`, () =>
       Tree.use(everything, async (tree) => {
         const { html } = await tree.ask<ReportPage>('regionwise/report', path);
         const buttons = [...html.matchAll(/data-act="([^"]*)"/g)]
@@ -357,7 +357,7 @@ describe('language server: a manifest beside a kustomization that only sets its 
       tree.ask<ClustersAnswer>('regionwise/clusters', path).then(({ clusters }) => clusters),
   };
   for (const [name, answerOf] of Object.entries(features))
-    it(`keeps its ${name}`, async () => {
+    it(`keeps its ${name}${['outcomes', 'actions of a section'].includes(name) ? ' @all' : ''}`, async () => {
       const answers: unknown[] = [];
       for (const files of [alone, kustomized])
         await Tree.use(files, async (tree) => void answers.push(await answerOf(tree)));

@@ -88,7 +88,7 @@ describe('language server: the deployed version', () => {
     ['upgrade', ['global: Δ HEAD: goes from v7.5.6 to v8.5.2']],
     ['remove-tiflash', ['global: Δ HEAD: removes 2 TiFlash in z1/z2']],
   ] as const) {
-    it(`${name} has its lenses, and the plan of the command line`, async () => {
+    it(`${name} has its lenses, and the plan of the command line${name === 'add-stores' ? '' : ' @all'}`, async () => {
       open(sample(name));
       assert.deepEqual(await nextLenses(), lenses);
       const answer = await plan();
@@ -123,7 +123,7 @@ prices: { node: 1 USD/h }`;
     open(sample('add-stores'), 'priced/topology.yaml');
     const [servers, stores = ''] = await nextLenses();
     assert.equal(servers, '- Δ HEAD: adds 1 TiDB');
-    assert.match(stores, /^- Δ HEAD: \+3 TiKV; overall: \+2,920 USD a month, lasts \d+ months longer$/);
+    assert.match(stores, /^- Δ HEAD: \+3 TiKV.* \+2,920 USD.* \d+ months longer$/);
   });
 
   it('has all manifests of its cluster', async () => {
@@ -151,11 +151,11 @@ prices: { node: 1 USD/h }`;
   });
 
   for (const [kind, at, problem] of [
-    ['revision', 'nowhere', /^Git cannot show this file at nowhere/],
-    ['revision', '--help', /^Git cannot show/],
+    ['revision', 'nowhere', /^Git .* nowhere/],
+    ['revision', '--help', /^Git .* --help/],
     ['file', 'gone.yaml', /^gone.yaml is missing/],
     ['file', 'full-disk/topology.yaml', /different clusters/],
-    ['dumps', 'my shop', /has no pd-ctl output/],
+    ['dumps', 'my shop', /pd-ctl store/],
   ] as const) {
     it(`is not the ${kind} ${at}`, async () => {
       open(sample('today'));

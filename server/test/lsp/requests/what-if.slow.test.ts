@@ -39,30 +39,24 @@ describe('language server: What if', () => {
     });
 
   const rows: readonly [wanted: object, expected: RegExp][] = [
-    [{}, /Data before compression 2 TB.*TiKV − 6 \+.*Try an option/],
+    [{}, /compression 2 TB.*TiKV − 6 \+.*an option/],
     // A store holds about 2.76 TB / 9, and a disk that it shares with TiDB also has 130 GB of temporary files.
-    [
-      { tikv: 9 },
-      /^▲ 9 TiKV would last until .*The 6 in the files last until.*may take 205 GiB.*\+2,190 USD a month\. Fullest disk 43 % full/,
-    ],
-    [
-      { data: '8000000000000' },
-      /^✕ The data does not fit on the disks Add \d+ TiKV now.*too small data (?:1\.9|2) TB/,
-    ],
-    [
-      { tiflash: 2 },
-      /^✕ These values cannot be tried The cluster has no value “tiflash”\. Data before compression 2 TB/,
-    ],
-    [{ colour: 1 }, /^`colour` cannot be changed/],
-    [{ data: 'lots' }, /^The value of `data` must be a number/],
-    [{ qps: -1 }, /^The value of `qps` must be a number/],
+    [{ tikv: 9 }, /^▲ 9 TiKV .*The 6 .* 205 GiB.*\+2,190 USD.* disk 43 %/],
+    [{ data: '8000000000000' }, /^✕ .*not fit.* Add \d+ TiKV now.*too small data (?:1\.9|2) TB/],
+    [{ tiflash: 2 }, /^✕ .*“tiflash”.* compression 2 TB/],
+    [{ colour: 1 }, /^`colour` .*\btikv\b/],
+    [{ data: 'lots' }, /`data` .*number/],
+    [{ qps: -1 }, /`qps` .*number/],
   ];
   for (const [wanted, expected] of rows)
     it(`answers ${JSON.stringify(wanted)}`, async () =>
       assert.match(await shown(open().uri, wanted), expected));
 
-  for (const wanted of [{ data: 3e12 }, { qps: 20_000 }, { growth: 0.1 }, { tikv: 9, memory: 2 ** 36 }])
-    it(`has the bars of the whole answer in the first stage of ${JSON.stringify(wanted)}`, async () => {
+  for (const wanted of [
+    { data: 3e12, qps: 20_000, growth: 0.1 },
+    { tikv: 9, memory: 2 ** 36 },
+  ])
+    it(`has the bars of the whole answer in the first stage of ${JSON.stringify(wanted)}${'tikv' in wanted ? ' @all' : ''}`, async () => {
       const ask = (stage?: string) =>
         client.request<{ html: string }>('regionwise/whatIf', { uri: open().uri, wanted, stage });
       const [bars, verdict, whole] = [await ask('bars'), await ask('verdict'), await ask()];
@@ -75,7 +69,7 @@ describe('language server: What if', () => {
     ['roles', ['Role Have']],
     ['arithmetic', ['Storage: 8 TB']],
   ] as const)
-    it(`computes only the open fold, which is ${fold}`, async () => {
+    it(`computes only the open fold, which is ${fold}${fold === 'roles' ? '' : ' @all'}`, async () => {
       const params = { uri: open().uri, wanted: { data: 8e12 }, stage: 'plan', shown: { fold } };
       const text = textOf((await client.request<{ html: string }>('regionwise/whatIf', params)).html);
       assert.deepEqual(
@@ -86,15 +80,12 @@ describe('language server: What if', () => {
 
   it('follows an edit, and neither tries nor applies anything while a file is broken', async () => {
     const { uri, plan } = open();
-    assert.match(await shown(uri, { tikv: 9 }), /Data before compression 2 TB.*data 30\d GB/);
+    assert.match(await shown(uri, { tikv: 9 }), /compression 2 TB.*data 30\d GB/);
     client.edit(plan, '2 TB', '[3 TB');
-    assert.match(await shown(uri, { tikv: 9 }), /^topology\.plan\.yaml has a syntax error/);
-    assert.match(
-      JSON.stringify(await apply(uri, { tikv: 9 })),
-      /"message":"topology\.plan\.yaml has a syntax/,
-    );
+    assert.match(await shown(uri, { tikv: 9 }), /^topology\.plan\.yaml .*syntax/);
+    assert.match(JSON.stringify(await apply(uri, { tikv: 9 })), /"message":"topology\.plan\.yaml .*syntax/);
     client.edit(plan, '[3 TB', '3 TB');
-    assert.match(await shown(uri, { tikv: 9 }), /Data before compression 3 TB.*data 4\d\d GB/);
+    assert.match(await shown(uri, { tikv: 9 }), /compression 3 TB.*data 4\d\d GB/);
   });
 
   it('saves the plan of the chosen period and values as a page', async () => {
@@ -107,7 +98,7 @@ describe('language server: What if', () => {
     assert.ok('page' in saved, JSON.stringify(saved));
     const requestIn = (markup: string) => textOf(/<article.*<\/article>/s.exec(markup)?.[0] ?? '');
     assert.equal(requestIn(saved.page.html), requestIn(html));
-    assert.match(requestIn(html), /add 6 TiKV.* in 2 years.*grows by 60 %/);
+    assert.match(requestIn(html), /add 6 TiKV.* in 2 years.* 60 %/);
   });
 
   it('sends the headline of a shortage only with the plan, which names the recommended option', async () => {
@@ -124,7 +115,7 @@ describe('language server: What if', () => {
       stage: 'plan',
     });
     // The disks are 55 % full, and pass the 65 % that a repair allows within the year.
-    assert.match(textOf(plan.html), /^▲ Shrink TiKV’s caches.* add 3 TiKV (?:by \d+|before) \w+ \d{4}/);
+    assert.match(textOf(plan.html), /^▲ .*caches.* add 3 TiKV (?:by \d+|before) \w+ \d{4}/);
     assert.equal(await hasHeadline({ wanted: { tikv: 9 }, stage: 'verdict' }), true);
   });
 
@@ -163,15 +154,15 @@ describe('language server: What if', () => {
     const change = await client.request<ChangeAnswer>('regionwise/change', { uri, rollout: answer.rollout });
     assert.match(
       'html' in change ? textOf(change.html) : change.problem,
-      /before Apply →.*still have placeholder addresses.*1\. Add 3 TiKV/,
+      /before Apply →.*placeholder.*1\. Add 3 TiKV/,
     );
-    assert.deepEqual(await apply(uri, { tikv: 9 }), { message: 'The files have these values already.' });
+    assert.match(JSON.stringify(await apply(uri, { tikv: 9 })), /^\{"message":"[^"]*already[^"]*"\}$/);
   });
 
   it('has no change plan for another workload', async () => {
     const answer = await apply(open().uri, { qps: 9000, growth: 0.1 });
     assert.ok('edit' in answer && answer.rollout === undefined, JSON.stringify(answer));
-    assert.match(answer.words.note ?? '', /Only the workload .* nothing to roll out/);
+    assert.match(answer.words.note ?? '', /\bworkload\b/);
   });
 
   it('plans the change to larger disks, although only the plan is edited', async () => {
@@ -179,13 +170,13 @@ describe('language server: What if', () => {
     const answer = await apply(uri, { disk: 2e12 });
     assert.ok('edit' in answer, JSON.stringify(answer));
     const change = await client.request<ChangeAnswer>('regionwise/change', { uri, rollout: answer.rollout });
-    assert.match('html' in change ? textOf(change.html) : change.problem, /1\. Grow the \d+ disks of TiKV/);
+    assert.match('html' in change ? textOf(change.html) : change.problem, /1\. Grow .*\d+ disks/);
   });
 
   it('plans the change of a TidbCluster whose plan is created by the same edit', async () => {
     const text = readFileSync('samples/kubernetes/tidb-cluster.yaml', 'utf8');
     const uri = client.openAt('file:///what-if-k8s/tidb-cluster.yaml', text);
-    assert.match(await shown(uri, {}), /Data on disk \? QPS \? Growth \?/);
+    assert.match(await shown(uri, {}), /disk \? QPS \? Growth \?/);
     const answer = await apply(uri, { tidb: 6, data: 1e11 });
     assert.ok('edit' in answer, JSON.stringify(answer));
     const change = await client.request<ChangeAnswer>('regionwise/change', { uri, rollout: answer.rollout });

@@ -5,7 +5,7 @@ import { judgingTakeDowns, surviving } from '#core/answers';
 import { judgingParts } from '#core/commands';
 import { sizeLenses } from '#core/editor';
 import type { ClustersAnswer } from '#server/protocol/clusters';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { LanguageClient } from '../language-client';
 import { CallCounter } from './call-counter';
 import { nearlyFull } from './nearly-full';
@@ -16,7 +16,7 @@ const saved = nearlyFull(10, 0.66);
 const topology = saved['topology.yaml'];
 const plan = saved['topology.plan.yaml'].replace('workload:\n', 'workload:\n  data: 12 TB\n');
 const roomy = plan.replace('12 TB', '1 TB');
-const clusters: Record<string, Texts> = {
+const clusters = {
   saved,
   planned: { 'topology.yaml': topology, 'topology.plan.yaml': plan },
   bare: { 'topology.yaml': topology },
@@ -41,7 +41,8 @@ const clusters: Record<string, Texts> = {
     'policies.sql':
       'CREATE PLACEMENT POLICY p LEADER_CONSTRAINTS="[+host=h1-1]" FOLLOWERS=2;\nALTER RANGE global PLACEMENT POLICY p;',
   },
-};
+} satisfies Record<string, Texts>;
+const names = Object.keys(clusters) as (keyof typeof clusters)[];
 
 let folderCount = 0;
 
@@ -88,13 +89,19 @@ const newValues = [
   // These are invalid, no strings, or a machine on order.
   ...['h1-', 'h#1', '7', 'on', 'new-tikv-1.invalid'],
 ];
-const rename = fc.record({ store: fc.constantFrom(0, 1, 5, 9), value: fc.constantFrom(...newValues) });
+const rename = fc.record({
+  store: fc.constantFrom<number>(0, 1, 5, 9),
+  value: fc.constantFrom(...newValues),
+});
 
 describe('the answers after a host label is retyped', () => {
-  for (const [name, texts] of Object.entries(clusters))
-    it(`equal those of a cold server: ${name}`, () =>
-      fc.assert(
-        fc.asyncProperty(fc.array(rename, { minLength: 2, maxLength: 2 }), async (renames) => {
+  it('equal those of a cold server', () =>
+    fc.assert(
+      fc.asyncProperty(
+        fc.constantFrom(...names),
+        fc.array(rename, { minLength: 2, maxLength: 2 }),
+        async (name, renames) => {
+          const texts: Texts = clusters[name];
           const warm = await opened(texts);
           await warm.unasked();
           for (const { store, value } of renames) {
@@ -109,18 +116,31 @@ describe('the answers after a host label is retyped', () => {
             await cold.client.stop();
           }
           await warm.client.stop();
-        }),
-        runs(12, 2),
-      ));
+        },
+      ),
+      {
+        ...costlyRuns(72, 2),
+        examples: [
+          [
+            'without racks',
+            [
+              { store: 0, value: 'zz-9' },
+              { store: 5, value: 'zz-9' },
+            ],
+          ],
+          ['with a policy', [{ store: 0, value: 'h1-1x' }]],
+        ],
+      },
+    ));
 
   // No answer names this host as its example.
-  for (const [name, edits] of [
-    ['planned', ['h5-2 ', 'h5-2x ', 'tikv-7 ']],
-    ['bare', ['h5-2 ', 'h5-2x ', 'tikv-7 ']],
+  for (const [name, edits, tag] of [
+    ['planned', ['h5-2 ', 'h5-2x ', 'tikv-7 '], ' @all'],
+    ['bare', ['h5-2 ', 'h5-2x ', 'tikv-7 '], ' @all'],
     // The first key makes the label differ from the saved one, which is another structure.
-    ['saved', ['h5-2x ', 'h5-2xy ', 'h5-2xyz ']],
+    ['saved', ['h5-2x ', 'h5-2xy ', 'h5-2xyz '], ''],
   ] as const)
-    it(`are not computed again: ${name}`, async () => {
+    it(`are not computed again: ${name}${tag}`, async () => {
       const texts = { ...clusters[name], 'topology.yaml': topology.replace('h5-2 ', edits[0]) };
       const { client, uri, unasked } = await opened(texts);
       const counter = await CallCounter.of([judgingParts, sizeLenses, surviving, judgingTakeDowns]);
