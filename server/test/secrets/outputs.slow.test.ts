@@ -1,10 +1,11 @@
 import { strict as assert } from 'node:assert';
-import { readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import type { CodeAction, Diagnostic } from 'vscode-languageserver';
 import { coveredText } from '#core/base';
-import { runs } from '../../../tools/mocha/runs';
+import { someOf } from '../../../core/test/answers/some-of';
+import { costlyRuns, runs } from '../../../tools/mocha/runs';
 import { Desk } from '../cli/command';
 import { LanguageClient } from '../lsp/language-client';
 import { marked, planted } from './planted';
@@ -12,35 +13,65 @@ import { marked, planted } from './planted';
 const inFormats = (line: string, ...formats: string[]) =>
   formats.map((format) => `${line} --format ${format}`);
 
-/** What is run on each file by itself. */
-const onOneFile = (path: string) => [
+const checksOf = (path: string) => [
   ...inFormats(`check ${path}`, 'text', 'json', 'github', 'markdown', 'sarif'),
   `check ${path} --fix --dry-run`,
-  `check ${path} --baseline written --write-baseline`,
-  ...[
+  `check ${path} --baseline out/baseline --write-baseline`,
+];
+
+const questionsAbout = (path: string) =>
+  [
     `survive ${path} --all`,
     `size ${path} --all`,
     `why ${path} --all`,
     `collect ${path}`,
     `alerts ${path}`,
     `network ${path} --all`,
-  ].flatMap((line) => [line, `${line} --format json`]),
-];
+  ].flatMap((line) => [line, `${line} --format json`]);
 
-const invocations = [
-  ...['wanted.yaml', 'faulty.yaml', 'broken.yaml'].flatMap(onOneFile),
-  ...[
-    'today.yaml wanted.yaml',
-    'wanted.yaml today.yaml',
-    'today.yaml faulty.yaml',
-    'today.yaml broken.yaml',
-  ].flatMap((files) => inFormats(`change ${files}`, 'text', 'json', 'markdown')),
-  ...inFormats('simulate wanted.yaml --fail FAILURE --html written', 'text', 'json'),
-  'design wanted.plan.yaml --from wanted.yaml --html written --format json',
+const changeOf = (files: string) => inFormats(`change ${files}`, 'text', 'json', 'markdown');
+
+/** Every command in every format. */
+const eachOnce = [
+  ...checksOf('crowded.yaml'),
+  ...questionsAbout('crowded.yaml'),
+  ...changeOf('today.yaml wanted.yaml'),
+  ...inFormats('simulate wanted.yaml --fail FAILURE --html out/page', 'text', 'json'),
+  'design wanted.plan.yaml --from wanted.yaml --html out/page --format json',
   'import faulty.yaml',
-  'demo faulty.yaml --html written',
+  'demo crowded.yaml --html out/page',
   'demo wanted.yaml --tour',
 ];
+
+const variants = [
+  ...checksOf('broken.yaml'),
+  ...['wanted.yaml', 'broken.yaml'].flatMap(questionsAbout),
+  ...['wanted.yaml today.yaml', 'today.yaml faulty.yaml', 'today.yaml broken.yaml'].flatMap(changeOf),
+];
+
+/** These search for slips, which takes ten times as long as the rest of a command. */
+const searching = [
+  ...['faulty.yaml', 'wanted.yaml'].flatMap(checksOf),
+  ...questionsAbout('faulty.yaml'),
+  'demo faulty.yaml --html out/page',
+];
+
+/** One search for slips serves all formats. */
+const searchingOnce = [
+  'check faulty.yaml',
+  ...['json', 'github', 'markdown', 'sarif'].map((format) => `--output ${format}=out/${format}`),
+].join(' ');
+
+const forExample = [
+  ...eachOnce,
+  searchingOnce,
+  'check broken.yaml',
+  'check broken.yaml --fix --dry-run',
+  'survive broken.yaml --all',
+  'change today.yaml faulty.yaml',
+];
+
+const forDrawnFiles = [...someOf([...eachOnce, ...variants], 12), ...someOf(searching, 2)];
 
 const plan = 'workload: { data: 10 GB }\nhardware: { tikv: { cpu: 16, memory: 64 GiB, disk: 2 TB } }\n';
 
@@ -48,6 +79,8 @@ const failures: Readonly<Record<string, string>> = {
   TiUP: 'machine=10.0.0.4',
   Kubernetes: 'store=orders-tikv-0',
 };
+
+const wordsOf = ({ message, relatedInformation }: Diagnostic) => [message, relatedInformation];
 
 function assertHidden(text: string, where: string): void {
   const leaks = text.split('\n').flatMap((line) => /.{0,100}zq9.{0,40}/i.exec(line)?.[0] ?? []);
@@ -57,7 +90,7 @@ function assertHidden(text: string, where: string): void {
 describe('planted secrets', function () {
   this.timeout(0);
 
-  for (const [platform, files] of Object.entries(planted)) {
+  for (const [platform, { example, files }] of Object.entries(planted)) {
     it(`are covered in every line of a file for ${platform}`, () => {
       fc.assert(
         fc.property(files, (texts) => {
@@ -73,26 +106,28 @@ describe('planted secrets', function () {
 
     it(`stay out of all that the commands print and write for ${platform}`, () => {
       const desk = new Desk().write({ 'wanted.plan.yaml': plan });
-      const written = join(desk.folder, 'written');
+      const folder = join(desk.folder, 'out');
       fc.assert(
-        fc.property(files, (texts) => {
+        fc.property(files, fc.constant(forDrawnFiles), (texts, lines) => {
           desk.write(Object.fromEntries(Object.entries(texts).map(([name, text]) => [`${name}.yaml`, text])));
-          for (const line of invocations) {
-            desk.write({ written: '' });
+          for (const line of lines) {
+            mkdirSync(folder);
             const { out, err } = desk.run(line.replace('FAILURE', failures[platform] ?? '').split(' '));
             assert.doesNotMatch(
               err,
               /crashed|flag|failure domain|wanted.yaml has errors/i,
               `${line}: ${err}`,
             );
-            assertHidden(out + err + readFileSync(written, 'utf8'), line);
-            rmSync(written);
+            const written = readdirSync(folder).map((name) => readFileSync(join(folder, name), 'utf8'));
+            assertHidden([out, err, ...written].join('\n'), line);
+            rmSync(folder, { recursive: true });
+            if (line === searchingOnce) assert.equal(written.length, 4, err);
             // A refused change would print no commands, and so prove nothing.
             if (line.startsWith('change today.yaml wanted.yaml --format'))
               assert.match(out, /json_text/, out + err);
           }
         }),
-        { ...runs(3, 2), includeErrorInReport: true },
+        { ...costlyRuns(3, 2), examples: [[example(), forExample]] },
       );
       desk.clear();
     });
@@ -100,23 +135,29 @@ describe('planted secrets', function () {
     it(`stay out of hovers, diagnostics, the titles of actions and the report for ${platform}`, async () => {
       const client = await LanguageClient.ready();
       await fc.assert(
-        fc.asyncProperty(files, async ({ wanted, faulty, broken }) => {
-          for (const text of [faulty, wanted, broken]) {
+        fc.asyncProperty(files, async ({ wanted, faulty, crowded, broken }) => {
+          // Only this file adds the findings about slips, and a hover would repeat their messages.
+          const searched = client.open(faulty);
+          const { items } = await client.pull(searched);
+          assertHidden(JSON.stringify(items.map(wordsOf), undefined, 1), 'the diagnostics');
+          client.close(searched);
+          for (const text of [crowded, wanted, broken]) {
             const uri = client.open(text);
-            const diagnostics: Diagnostic[] = await client.diagnostics(uri);
+            const diagnostics = (await client.pull(uri)).items;
             const lines = text.split('\n');
             const range = { start: { line: 0, character: 0 }, end: { line: lines.length, character: 0 } };
             const actions = await client.ask<CodeAction[]>('textDocument/codeAction', uri, {
               range,
               context: { diagnostics: [] },
             });
+            // The keys `x0` to `x100` only crowd the file.
             const hovers = lines.flatMap((line, at) =>
-              [...line.matchAll(/[\w.-]+:|zq9a/gi)].map(({ index }) =>
+              [...line.matchAll(/(?<![\w.-])(?!x\d+:)[\w.-]+:|zq9a/gi)].map(({ index }) =>
                 client.ask('textDocument/hover', uri, { position: { line: at, character: index } }),
               ),
             );
             const shown = [
-              diagnostics.map(({ message, relatedInformation }) => [message, relatedInformation]),
+              diagnostics.map(wordsOf),
               actions.map(({ title }) => title),
               await Promise.all(hovers),
               await client.request('regionwise/report', { uri }),
@@ -126,7 +167,7 @@ describe('planted secrets', function () {
             client.close(uri);
           }
         }),
-        { ...runs(3, 2), includeErrorInReport: true },
+        { ...costlyRuns(3, 2), examples: [[example()]] },
       );
       await client.stop();
     });

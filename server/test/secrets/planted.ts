@@ -35,7 +35,12 @@ export interface Planted {
   readonly wanted: string;
   /** With misspelt keys, and secrets where a rule has something to say about them. */
   readonly faulty: string;
-  /** With a syntax error, and secrets that lack their quotes. */
+  /**
+   * The same with so many unknown keys that no slip is searched for. That search checks the file up to 120 times, in
+   * each command.
+   */
+  readonly crowded: string;
+  /** Crowded too, with a syntax error, and secrets that lack their quotes. */
   readonly broken: string;
 }
 
@@ -211,6 +216,9 @@ function written(value: object, pick: Pick): string {
   return document.toString({ lineWidth: pick([0, 60]) }).replace(/(?<=: )Zq9inBraces/, '{$&}');
 }
 
+/** A file with more than 100 symptoms is not searched for slips. */
+const unknownKeys = Array.from({ length: 101 }, (_, at) => `x${at}: 1\n`).join('');
+
 function plant(pick: Pick, documents: (stage: Stage) => object[]): Planted {
   const { word } = writers(pick);
   const text = (stage: Stage) =>
@@ -220,22 +228,26 @@ function plant(pick: Pick, documents: (stage: Stage) => object[]): Planted {
   const start = pick(['', '"', "'", '*', '@', '[', '{', '%', '|', '`']);
   const unquoted = `\nglobal:\n${pick(['  ', '\t'])}password${pick([': ', ':', '：'])}${start}${word()}\n  a: b: c\n`;
   const faulty = text('faulty');
+  // They end the first document, so that the findings about secrets come before theirs.
+  const crowded = faulty.replace(/(?<=\n)(?=---\n)|$/, unknownKeys);
   return {
     today: text('today'),
     wanted: text('wanted'),
     faulty,
-    broken: faulty.replace('\n', () => unquoted),
+    crowded,
+    broken: crowded.replace('\n', () => unquoted),
   };
 }
 
-/** The choices come from one seed, which a failure prints. */
-function drawn(documents: (pick: Pick, stage: Stage) => object[]): fc.Arbitrary<Planted> {
-  return fc.noShrink(fc.integer()).map((seed) => {
+/** Returns a fixed example and drawn files. The choices of each come from one seed. */
+function drawn(documents: (pick: Pick, stage: Stage) => object[]) {
+  const filesOf = (seed: number): Planted => {
     const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 4000 });
     const pick: Pick = (choices) =>
       choices[(numbers.pop() ?? 0) % choices.length] as (typeof choices)[number];
     return plant(pick, (stage) => documents(pick, stage));
-  });
+  };
+  return { example: () => filesOf(1), files: fc.noShrink(fc.integer()).map(filesOf) };
 }
 
 export const planted = {
