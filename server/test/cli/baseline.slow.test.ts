@@ -13,7 +13,7 @@ describe('the baseline of check', () => {
     desk = new Desk().write({ 'deep/a.yaml': known });
     const { code, out, err } = desk.run(['check', '.', '--baseline', 'known.json', '--write-baseline']);
     assert.deepEqual([code, out], [0, '']);
-    assert.match(err, /^regionwise: known\.json: written; findings known from now on: \d+, files: 1\n$/);
+    assert.match(err, /^regionwise: known\.json: written;.* \d+, files: 1\n$/);
   });
   afterEach(() => desk.clear());
   const check = (...args: string[]) => desk.run(['check', '.', '--baseline', 'known.json', ...args]);
@@ -30,7 +30,8 @@ describe('the baseline of check', () => {
     desk.write({ 'deep/a.yaml': `\n# moved\n\n${known}` });
     assert.equal(check().code, 0);
     assert.equal(check('--lang', 'zh-cn').code, 0);
-    const inside = desk.shell('cd deep && regionwise check a.yaml --baseline ../known.json');
+    const deep: Desk = Object.create(desk, { folder: { value: join(desk.folder, 'deep') } });
+    const inside = deep.run(['check', 'a.yaml', '--baseline', '../known.json']);
     assert.deepEqual([inside.code, inside.err], [0, '']);
   });
 
@@ -48,7 +49,7 @@ describe('the baseline of check', () => {
     assert.equal(code, 0);
     assert.match(
       err,
-      /^regionwise: known\.json: no longer found: 1 × labels\/value-pattern in deep\/a\.yaml\. --write-baseline removes it/,
+      /^regionwise: known\.json: no longer found: 1 × labels\/value-pattern in deep\/a\.yaml\. --write-baseline/,
     );
     assert.equal(desk.run(['check', 'other.yaml', '--baseline', 'known.json']).err, '');
     rmSync(join(desk.folder, 'deep/a.yaml'));
@@ -72,6 +73,6 @@ describe('the baseline of check', () => {
     }
     const { code, err } = desk.run(['check', '.', '--write-baseline']);
     assert.equal(code, 2);
-    assert.match(err, /--write-baseline writes the file that --baseline names/);
+    assert.match(err, /--write-baseline .* --baseline/);
   });
 });

@@ -3,14 +3,11 @@ import { resolve } from 'node:path';
 import type { ChangeResult } from '#core/model/results/proposal/change-result';
 import { Desk } from './command';
 
-/** The first word of each step. */
+/** The first word of each step. Acceptance cases pin the plans that only add stores, remove them or add replicas. */
 const rows = [
-  ['add-stores', 'Add Add'],
-  ['remove-stores', 'Remove Remove Remove Prune'],
   ['replace-machine', 'Add Move Remove Prune'],
   ['move-zone', 'Add Move Remove Prune'],
   ['add-racks', 'Change Set Set Write'],
-  ['five-replicas', 'Set Write'],
   ['new-disk', 'Remove Prune Add'],
   ['move-pd', 'Add Remove'],
   ['settings', 'Change Change Set Write'],
@@ -37,7 +34,7 @@ describe('the samples of changes', () => {
   }
 
   for (const [name, words] of rows) {
-    it(`${name}: ${words || 'refused'}`, () => {
+    it(`${name}: ${words || 'refused'}${words === '' ? '' : ' @all'}`, () => {
       const { code, steps } = plan('today', name);
       assert.deepEqual(
         [code, steps.map(({ title }) => title.split(' ')[0]).join(' ')],
@@ -46,7 +43,7 @@ describe('the samples of changes', () => {
     });
   }
 
-  it('fewer replicas wait for the limit on removals', () => {
+  it('fewer replicas wait for the limit on removals @all', () => {
     assert.match(plan('five-replicas', 'today').steps[0]?.bottleneck ?? '', /remove-peer/);
   });
 });

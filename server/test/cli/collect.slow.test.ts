@@ -7,12 +7,20 @@ describe('regionwise collect', () => {
   const desk = new Desk();
   after(() => desk.clear());
 
+  /** Prints the script, and pipes it into a command line of the shell. */
+  function piped(args: readonly string[], reader: string) {
+    const { code, out, err } = desk.run(['collect', ...args]);
+    assert.deepEqual([code, err], [0, '']);
+    return desk.write({ 'collect.sh': out }).shell(`cat collect.sh | ${reader}`);
+  }
+
   /** In place of TiUP: like pd-ctl, it reads all its input and always exits with 0. */
   function run(shell: string, reply: string) {
     desk.write({ 'a.yaml': topologyText(3, 2), 'bin/tiup': `#!/bin/sh\ncat >/dev/null\necho '${reply}'\n` });
     chmodSync(join(desk.folder, 'bin/tiup'), 0o755);
-    return desk.shell(
-      `regionwise collect a.yaml --cluster-version v8.5.0 --to "${shell} dumps" | PATH="$PWD/bin:$PATH" ${shell}`,
+    return piped(
+      ['a.yaml', '--cluster-version', 'v8.5.0', '--to', `${shell} dumps`],
+      `PATH="$PWD/bin:$PATH" ${shell}`,
     );
   }
 
@@ -53,8 +61,9 @@ describe('regionwise collect', () => {
         'bin/tiup': `#!/bin/sh\necho '{}'\nprintf '%s\\n' "$@" >arguments\n`,
       });
       chmodSync(join(desk.folder, 'bin/tiup'), 0o755);
-      const { code, err } = desk.shell(
-        `regionwise collect tls.yaml --cluster-version v8.5.0 --to tls | CLUSTER=shop TIUP_HOME='/my tiup' PATH="$PWD/bin:$PATH" ${shell}`,
+      const { code, err } = piped(
+        ['tls.yaml', '--cluster-version', 'v8.5.0', '--to', 'tls'],
+        `CLUSTER=shop TIUP_HOME='/my tiup' PATH="$PWD/bin:$PATH" ${shell}`,
       );
       assert.deepEqual([code, err], [0, '']);
       const folder = '/my tiup/storage/cluster/clusters/shop/tls';
@@ -74,7 +83,7 @@ describe('regionwise collect', () => {
   }
 
   it('fails until the user sets the required variables', () => {
-    const { code, err } = desk.shell('regionwise collect | sh');
+    const { code, err } = piped([], 'sh');
     assert.notEqual(code, 0);
     assert.match(err, /VERSION/);
   });

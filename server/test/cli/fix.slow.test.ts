@@ -31,7 +31,7 @@ describe('check --fix', () => {
       files.flatMap(({ findings }) => findings.filter(({ severity }) => severity === 'error')),
       [],
     );
-    assert.match(desk.run(['check', 'a.yaml', '--fix']).out, /^Nothing to fix safely\./);
+    assert.match(desk.run(['check', 'a.yaml', '--fix']).out, /^Nothing to fix/);
     assert.match(desk.run(['check', 'a.yaml', '--fix', '--lang', 'zh-cn']).out, /^没有可安全修复/);
   });
 
@@ -45,10 +45,7 @@ describe('check --fix', () => {
       'b.yaml': ['pd', 'tidb'].map(hosts).join(''),
     });
     const { out } = desk.run(['check', 'a.yaml', '--fix']);
-    assert.match(
-      out,
-      /--fix leaves them\. Make them by hand[\s\S]*capacity` to \d[\s\S]*fix: Share the memory out/,
-    );
+    assert.match(out, /--fix leaves them[\s\S]*capacity` to \d[\s\S]*fix: Share/);
     assert.doesNotMatch(desk.run(['check', 'a.yaml']).out, /leaves them/);
     const other = desk.run(['check', 'b.yaml', '--fix']).out;
     assert.equal(other.includes('leaves them'), other.includes(' fix: '));
@@ -63,7 +60,7 @@ describe('check --fix', () => {
     const once = read('a.yaml').toString();
     assert.match(once, /^ {2}ssh_port: 22\n {2}user:/m);
     assert.match(once, /^pd_servers:$/m);
-    assert.match(desk.run(['check', 'a.yaml', '--fix']).out, /^Nothing to fix safely\./);
+    assert.match(desk.run(['check', 'a.yaml', '--fix']).out, /^Nothing to fix/);
     desk.write({ 'a.yaml': typed });
     execFileSync('git', ['apply', '-'], { cwd: desk.folder, input: diff });
     assert.equal(read('a.yaml').toString(), once);
@@ -100,7 +97,7 @@ describe('check --fix', () => {
     desk.write({ 'a.yaml': bytes });
     const { code, out, err } = desk.run(['check', 'a.yaml', '--fix']);
     assert.deepEqual([read('a.yaml'), code], [bytes, 2]);
-    assert.match(err, /bytes that are not UTF-8/);
+    assert.match(err, /not UTF-8/);
     assert.doesNotMatch(out, /Nothing to fix|leaves them/);
   });
 

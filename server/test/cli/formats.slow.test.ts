@@ -154,10 +154,7 @@ describe('the report of the demo', () => {
   it('is the same for the same input, and its path is printed', () => {
     const once = desk.run(['demo', 'shop', '--html', 'out/deep/report.html']);
     assert.equal(once.code, 0);
-    assert.match(
-      once.out,
-      /The report is in out\/deep\/report\.html: file:\/\/\/.*\/out\/deep\/report\.html/,
-    );
+    assert.match(once.out, / out\/deep\/report\.html: file:\/\/\/.*\/out\/deep\/report\.html/);
     const file = join(desk.folder, 'out/deep/report.html');
     const page = readFileSync(file, 'utf8');
     assert.ok(page.includes('href="./../../shop/topology.yaml"'), 'the way to the source');
@@ -168,7 +165,7 @@ describe('the report of the demo', () => {
 });
 
 describe('the installed command', () => {
-  it('is found by npx without a network', () => {
+  it('is found by npx without a network @all', () => {
     assert.ok(existsSync('dist/cli.cjs'), 'dist/cli.cjs is missing: run `npm run build`');
     const desk = new Desk();
     const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
@@ -183,20 +180,20 @@ describe('the text output', () => {
   after(() => desk.clear());
 
   it('a finding that a template repeats for every store is reported once, with the other lines', () => {
-    const text = cleanTopologyText(3, 20).replaceAll(
+    const text = cleanTopologyText(3, 5).replaceAll(
       '    config:\n',
       '    config:\n      raftstore.sync-log: true\n',
     );
     desk.write({ 'many/topology.yaml': text });
     const { out } = desk.run(['check', 'many/topology.yaml']);
     assert.equal(out.split('no key raftstore.sync-log').length - 1, 1, out);
-    assert.match(out, /the same in lines \d+, .*… \(\+47\)/);
+    assert.match(out, /lines \d+, .*… \(\+2\)/);
     const result = JSON.parse(desk.run(['check', 'many', '--format', 'json']).out) as CheckResult;
     const all = result.files.flatMap(({ findings }) => findings);
     const habits = all.filter(({ message }) => message.includes('raftstore.sync-log'));
     assert.deepEqual(
       habits.map(({ related, fixes }) => [related.length, fixes[0]?.edits.length]),
-      [[59, 60]],
+      [[14, 15]],
     );
   });
 

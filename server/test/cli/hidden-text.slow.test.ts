@@ -53,6 +53,7 @@ describe('hidden characters in the names of a file', () => {
   });
   after(() => desk.clear());
 
+  const costly = ['overview', 'size', 'simulate', 'compare', 'change', 'demo'];
   const printing = commands.filter((command) => command.name !== 'lsp');
   for (const command of printing) {
     const formats = command.flags.find((flag) => flag.name === 'format')?.values ?? [undefined];
@@ -69,9 +70,11 @@ describe('hidden characters in the names of a file', () => {
     if (command.name === 'import') rows.push(['schema.sql', '--all'], ['schema.sql', '--format', 'json']);
     if (command.flags.some((flag) => flag.name === 'html')) rows.push(['one', '--html', 'written']);
     if (command.flags.some((flag) => flag.name === 'output'))
-      for (const format of formats) rows.push(['one', '--output', `${format}=written`]);
+      // Only `check` reads a format in the value. The other commands take it as a path.
+      for (const format of command.name === 'check' ? formats : formats.slice(0, 1))
+        rows.push(['one', '--output', `${format}=written`]);
     if (command.flags.some((flag) => flag.name === 'state')) rows.push(['one', '--state', 'state']);
-    it(`is only shown by ${command.name}, in every format`, () => {
+    it(`is only shown by ${command.name}, in every format${costly.includes(command.name) ? ' @all' : ''}`, () => {
       for (const row of rows) {
         const said = `${command.name} ${JSON.stringify(row)}`;
         const [path = '', ...flags] = row;

@@ -134,7 +134,7 @@ describe('the input of the command', () => {
     desk.write({ 'a.yaml': good });
     const { code, out, err } = desk.run(['check', 'a.yaml', 'b.yaml']);
     assert.equal(code, 2);
-    assert.match(out, /^Not all files could be read/);
+    assert.match(out, /^Not all/);
     assert.match(err, /^regionwise: b\.yaml: no such file/);
   });
 

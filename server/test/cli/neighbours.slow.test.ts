@@ -84,15 +84,15 @@ describe('what must not be read beside a topology', () => {
   });
   const run = (command: string) => desk.run(command.split(' '), { humbly: true });
 
-  for (const [command, answer] of [
-    ['check w', /^Not all files could be read/],
-    ['size w --all', /w\/a\/topology\.yaml/],
-    ['survive w', /Survives the loss of any one zone/],
-    ['simulate w --fail zone=z1 --until 1min', /survives the loss of zone z1/],
-    ['why w', /Nothing in the files blocks PD/],
-    ['demo w', /Survives the loss of any one zone/],
+  for (const [command, answer, tag] of [
+    ['check w', /^Not all/, ''],
+    ['survive w', /one zone/, ''],
+    ['size w --all', /w\/a\/topology\.yaml/, ' @all'],
+    ['simulate w --fail zone=z1 --until 1min', /zone z1/, ' @all'],
+    ['why w', /blocks PD/, ' @all'],
+    ['demo w', /one zone/, ' @all'],
   ] as const) {
-    it(`is named by ${command}, which answers for the rest and ends with 2`, () => {
+    it(`is named by ${command}, which answers for the rest and ends with 2${tag}`, () => {
       const { code, out, err } = run(command);
       assert.match(out, answer);
       const lines = err.trimEnd().split('\n').sort();

@@ -16,7 +16,7 @@ describe('regionwise new', () => {
     });
     const checked = desk.run(['check', 'shop', '--fail-on', 'hint']);
     assert.deepEqual([checked.code, checked.out], [0, 'No findings in 2 files\n']);
-    assert.match(desk.run(['survive', 'shop']).out, /Survives the loss of any one zone/);
+    assert.match(desk.run(['survive', 'shop']).out, /Survives .*one zone/);
   });
 
   it('never overwrites a file, and writes nothing if one exists', () => {
@@ -39,7 +39,7 @@ describe('regionwise new', () => {
     ['--data 8TB --zones a,b,c', 9, 'a b c'],
     ['--qps 2000', 3, ''],
   ] as const)
-    it(`counts the machines for ${args}`, () => {
+    it(`counts the machines for ${args}${stores === 12 ? ' @all' : ''}`, () => {
       const folder = `counted-${args.length}`;
       assert.equal(desk.run(['new', ...args.split(' '), '-o', `${folder}/shop.yaml`]).code, 0);
       const text = readFileSync(join(desk.folder, folder, 'shop.yaml'), 'utf8');
@@ -52,7 +52,7 @@ describe('regionwise new', () => {
   const refused: readonly (readonly [readonly string[], RegExp])[] = [
     [['--survive', 'zone'], /^regionwise: --survive: .*three zones/],
     [['--data', 'much'], /^regionwise: --data: .*like 500 GB/],
-    [['--qps', 'many'], /^regionwise: --qps: “many” is not a quantity/],
+    [['--qps', 'many'], /^regionwise: --qps: “many”/],
     [['--qps', '40k', '--machines', '9'], /^regionwise: --qps: .*Leave out --machines/],
     [['--qps', '40k', '--platform', 'kubernetes'], /^regionwise: --qps: .*--zones 3/],
     [['--data', '1TB', '--survive', 'zone'], /^regionwise: --survive: .*three zones/],

@@ -15,12 +15,12 @@ async function writesOf(line: string): Promise<string[]> {
 }
 
 describe('the answer comes before its extras', () => {
-  for (const [line, first, rest] of [
-    ['design --data 500GB --qps 5k', /^✓ .*Monitoring/s, /Write this design/],
-    ['design --data 500GB --qps 5k --all', /^✓ .*Total/s, /Rejected/],
-    [`simulate ${scenario}`, /Busiest store/, /AUTO_RANDOM/],
+  for (const [line, first, rest, tag] of [
+    ['design --data 500GB --qps 5k', /^✓ .*Monitoring/s, /Write this design/, ''],
+    ['design --data 500GB --qps 5k --all', /^✓ .*Total/s, /Rejected/, ' @all'],
+    [`simulate ${scenario}`, /Busiest store/, /AUTO_RANDOM/, ' @all'],
   ] as const) {
-    it(`in two parts, with no line twice: ${line}`, async () => {
+    it(`in two parts, with no line twice: ${line}${tag}`, async () => {
       const [head = '', tail = '', ...more] = await writesOf(line);
       assert.match(head, first);
       assert.doesNotMatch(head, rest);
@@ -29,12 +29,12 @@ describe('the answer comes before its extras', () => {
     });
   }
 
-  it('except in JSON, which is printed in one piece', async () => {
+  it('except in JSON, which is printed in one piece @all', async () => {
     assert.equal((await writesOf(`simulate ${scenario} --format json`)).length, 1);
   });
 
   for (const format of ['text', 'json', 'markdown'])
-    it(`in a terminal, where only text gets the table of compare before the change plan: ${format}`, async () => {
+    it(`in a terminal, where only text gets the table of compare before the change plan: ${format}${format === 'text' ? '' : ' @all'}`, async () => {
       const args = [
         'compare',
         'samples/six-stores/topology.yaml',

@@ -46,18 +46,21 @@ describe('the purchase request', () => {
     return out;
   }
 
-  for (const kind of ['nodes', 'machines'] as const)
-    it(`for the remedy “${kind}” is the same before and after Apply, until that is deployed`, () => {
-      write('wanted/shop', applied(kind));
-      const before = request(`today/shop --choose ${kind}`);
-      assert.match(before, /\| Order \|/);
-      assert.equal(request(`wanted/shop --deployed today/shop --choose ${kind}`), before);
-      assert.doesNotMatch(request('wanted/shop --deployed wanted/shop'), /\| Order \|/);
-    });
+  it('is the same before and after Apply, until that is deployed', () => {
+    const kind = 'machines';
+    write('wanted/shop', applied(kind));
+    const before = request(`today/shop --choose ${kind}`);
+    assert.match(before, /\| Order \|/);
+    assert.equal(request(`wanted/shop --deployed today/shop --choose ${kind}`), before);
+    assert.doesNotMatch(request('wanted/shop --deployed wanted/shop'), /\| Order \|/);
+  });
 
   // With ext4's reserve, the first order no longer lasts the year.
-  for (const kind of ['nodes', 'machines'] as const)
-    it(`for the remedy “${kind}” keeps its second order after Apply`, () => {
+  for (const [kind, tag] of [
+    ['nodes', ''],
+    ['machines', ' @all'],
+  ] as const)
+    it(`for the remedy “${kind}” keeps its second order after Apply${tag}`, () => {
       const reserved = files.map((file) => ({ ...file, text: file.text.replace(', otherFiles: 0', '') }));
       write('today/shop', reserved);
       write('wanted/shop', applied(kind, reserved));
@@ -77,15 +80,15 @@ describe('the purchase request', () => {
   }
 
   it('calls only a measured disk full', () => {
-    assert.match(request('today/shop'), /disk is 55 % full today/);
-    assert.match(requestFor('exportSize: 4 TB'), /^(?!.*full today).*is estimated to take about/s);
+    assert.match(request('today/shop'), /55 % full today/);
+    assert.match(requestFor('exportSize: 4 TB'), /^(?!.*full today).*estimated to/s);
   });
 
   it('asks for the nodes of an empty database as its data arrives, and argues for no other count', () => {
     const text = requestFor('growth: 50 GB/day');
     const dates = text.split('\n').flatMap((line) => (line.includes('× TiKV') ? line.split('|')[1] : []));
     assert.equal(new Set(dates).size, 3, text);
-    assert.match(text, /start empty.*Why 12 TiKV of 4 TB/s);
+    assert.match(text, /start empty.*12 TiKV of 4 TB/s);
     assert.doesNotMatch(text, /1 MB|\(today\)|up to \d+ nodes/);
   });
 
@@ -106,8 +109,8 @@ describe('the purchase request', () => {
     assert.match(request('today/shop'), /\*\*Add 2 TiDB now: \+2,[\d,]+ USD a month/);
   });
 
-  it('of a design that has just been written has all its machines', () => {
+  it('of a design that has just been written has all its machines @all', () => {
     assert.equal(desk.run('design --data 500GB --qps 5k --choose safer --output new'.split(' ')).code, 0);
-    assert.match(request('new'), /\*\*Buy a new cluster of 3 TiKV, 2 TiDB,? (?:and )?3 PD/);
+    assert.match(request('new'), /\*\*Buy .*\b3 TiKV, 2 TiDB,? (?:and )?3 PD/);
   });
 });

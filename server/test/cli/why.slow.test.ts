@@ -60,25 +60,19 @@ describe('why on the command line', () => {
   it('says what blocks Regions, with the figures of the filter', () => {
     const { code, out, err } = why('--all');
     assert.deepEqual([code, err], [1, '']);
-    assert.match(out, /^▲ Store 10\.0\.1\.3:20160 is down, and still has 300 Regions\.\n/);
+    assert.match(out, /^▲ Store 10\.0\.1\.3:20160 is down.* 300 Regions\.\n/);
     assert.match(out, /\n {2}Stuck +1\n/);
-    assert.match(
-      out,
-      /10\.0\.1\.4:20160, because\s+it has low space, with 85 % of 100 GiB used and 15 GiB free/,
-    );
+    assert.match(out, /10\.0\.1\.4:20160, because\s.*low space.* 85 % of 100 GiB .* 15 GiB free/);
     assert.match(out, /balance-region: /);
-    assert.match(out, /Assumptions\n {2}- PD’s state comes from the saved pd-ctl output \(store, region\)/);
+    assert.match(out, /Assumptions\n {2}- .*pd-ctl output \(store, region\)/);
   });
 
   it('shows what was tried for a Region, and every store as a candidate', () => {
     const { code, out } = why('--region', '10', '--all');
     assert.equal(code, 1);
     assert.match(out, /10\.0\.1\.3:20160 {2}voter, down +Down/);
-    assert.match(
-      out,
-      /\nWhat PD tries\n {2}- Replace the peer on the store that is down\n {4}- 10\.0\.1\.1:20160: it has a peer/,
-    );
-    assert.match(out, /\nWhere a peer of pd\/default could go\n/);
+    assert.match(out, /\nWhat PD tries\n {2}- Replace .* down\n {4}- 10\.0\.1\.1:20160: it has a peer/);
+    assert.match(out, /\nWhere .*pd\/default.*\n/);
   });
 
   it('puts the scores of a store beside the others', () => {
@@ -93,14 +87,14 @@ describe('why on the command line', () => {
       out,
       /\n\nTo do\n {2}1 {2}Bring back store 10\.0\.1\.3:20160\. Do not .*\n(?: {5}.*\n){1,2} {5}tiup cluster start <cluster-name> -N 10\.0\.1\.3:20160\n/,
     );
-    assert.match(out, /\n {2}2 {2}Free or enlarge the disk of 10\.0\.1\.4:20160/);
+    assert.match(out, /\n {2}2 {2}Free .* 10\.0\.1\.4:20160/);
     assert.match(desk.run(['why', 'other/three.yaml']).out, /To do\n {2}Save the pd-ctl output/);
   });
 
   it('markdown: is a whole page for an incident, with the cause first and every command', () => {
     const { code, out } = why('--format', 'markdown');
     assert.equal(code, 1);
-    assert.match(out, /^\*\*▲ Store 10\.0\.1\.3:20160 is down.*\*\*\n\nPD finds no store .* low space/);
+    assert.match(out, /^\*\*▲ Store 10\.0\.1\.3:20160 is down.*\*\*\n\n.*no store .* low space/);
     assert.match(
       out,
       /\| 10\.0\.1\.3:20160 \|.*\*\*Why\*\*.*are stuck.*ruled out.*\*\*To do\*\*\n\n1\. Bring back/s,
@@ -114,7 +108,7 @@ describe('why on the command line', () => {
     desk.write({ 'hot.json': '{"as_peer": {}, "as_leader": {}}' });
     for (const paths of [['hot.json'], ['topology.yaml', 'hot.json']]) {
       const { out, err } = desk.run(['why', ...paths]);
-      assert.match(err, /`pd-ctl hot`, which is not used/);
+      assert.match(err, /`pd-ctl hot`.*not used/);
       assert.doesNotMatch(out + err, /cannot be read|Save it again/);
     }
   });

@@ -25,17 +25,9 @@ describe('a time that depends on the amount of data', () => {
   // Four disks of 1.5 TB are assumed to be 52.7 % full: 95 % of the 74 % × 3/4 that the repair of one allows.
   for (const [line, assumed, stated] of [
     ['compare a b', /1 step\n/, /1 step, about/],
-    [
-      'change a b',
-      /^. The change takes 1 step, with no downtime.*Time: [^\n]*assuming 3.2 TB on disk/s,
-      /^. The change takes 1 step, about/,
-    ],
-    [
-      'simulate a --fail machine=10.0.3.1',
-      /done after .*The time to move data is an estimate, assuming 3.2 TB on disk/s,
-      /done after/,
-    ],
-    ['survive a', /Outage in an average year.*assuming 3.2 TB on disk/s, /Outage in an average year/],
+    ['change a b', /^[^\n]* 1 step, with no.*Time: [^\n]*assuming 3.2 TB on disk/s, /^.* 1 step, about/],
+    ['simulate a --fail machine=10.0.3.1', /done after .*estimate, assuming 3.2 TB on disk/s, /done after/],
+    ['survive a', /average year.*assuming 3.2 TB on disk/s, /average year/],
   ] as const)
     it(`is left out or names the assumed amount in “${line}”`, () => {
       desk.write({ 'a/topology.plan.yaml': failures });

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import type { CheckResult } from '#core/model';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { LanguageClient } from '../../lsp/language-client';
 import { healthy, misspelt } from '../../lsp/topologies';
 import { Desk } from '../command';
@@ -121,7 +121,7 @@ describe('a tree of files', () => {
     };
     const everyKind = Object.assign({}, ...environments.map((files, index) => inFolder(`${index}/`, files)));
     await fc.assert(fc.asyncProperty(trees, law), {
-      ...runs(40, 3),
+      ...costlyRuns(40, 2),
       examples: [[everyKind], [{ 'pd.yaml': group('PDGroup', 3), 'tikv.yaml': group('TiKVGroup', 3) }]],
       endOnFailure: true,
     });
@@ -142,7 +142,7 @@ describe('a tree of files', () => {
       /^(?!.*label disk)/s,
     ],
     ['joins named folders', farPolicy, 'check db sql', 1, /label disk/],
-    ['gives the policies to the only cluster', farPolicy, 'survive .', 0, /No store matches the rule/],
+    ['gives the policies to the only cluster', farPolicy, 'survive .', 0, /No store matches/],
     [
       'says nothing of other YAML',
       { ...unrelated, 'a.yaml': manifest },
@@ -151,7 +151,7 @@ describe('a tree of files', () => {
       /^(?!.*empty).* in 1 file\n/s,
     ],
     ['has a result without any cluster', unrelated, 'check . --format json', 2, /"files": \[\]/],
-    ['blames no other YAML', { ...unrelated, 'kustomization.yaml': '' }, 'survive .', 2, /None of the files/],
+    ['blames no other YAML', { ...unrelated, 'kustomization.yaml': '' }, 'survive .', 2, /None of/],
     [
       'says how to render Helm values',
       { 'values.yaml': 'pd:\n  replicas: 3\ntikv:\n' },

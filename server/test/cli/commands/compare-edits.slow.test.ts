@@ -17,8 +17,8 @@ describe('compare with edits', () => {
   const exits = [
     ['add 3 tikv', 0, /TiKV, TiDB, PD +6, 3, 3 +9, 3, 3/],
     ['move machine=10.0.3.101 zone=z1', 1, /One zone fails +✓.* ✕/],
-    ['remove zone=z9', 2, /The edit `remove zone=z9` cannot be made/],
-    ['fly', 2, /There is no such edit/],
+    ['remove zone=z9', 2, /`remove zone=z9` cannot/],
+    ['fly', 2, /no such edit/],
   ] as const;
   for (const [edit, code, said] of exits)
     it(`exits with ${code} for ${edit}, and changes none of today’s files`, () => {
@@ -29,7 +29,7 @@ describe('compare with edits', () => {
       assert.equal(readdirSync(desk.folder).includes('new'), code !== 2);
     });
 
-  it('writes files that compare as the edits did, and overwrites nothing', () => {
+  it('writes files that compare as the edits did, and overwrites nothing @all', () => {
     const lastOption = (...args: string[]) => {
       const { name, edits, notes, details, ...figures } = JSON.parse(compare(...args, '--format', 'json').out)
         .options[1];

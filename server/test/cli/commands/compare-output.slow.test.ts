@@ -73,7 +73,7 @@ const rows: readonly Row[] = [
     addTidb,
     { 'shop/policies.sql': /shop/, 'billing/policies.sql': /billing/ },
   ],
-  ['dumped rules', { 'today/state/rules.json': rules }, addTidb, { 'state/rules.json': /voter/ }],
+  ['dumped rules @all', { 'today/state/rules.json': rules }, addTidb, { 'state/rules.json': /voter/ }],
   [
     'settings of two folders',
     {
@@ -86,31 +86,31 @@ const rows: readonly Row[] = [
     { '.regionwise.yaml': /^clusterVersion: v7.5.0\nignore:\n.*tiup\/\*, path: "topology.yaml"/ },
   ],
   [
-    'settings with a comment',
+    'settings with a comment @all',
     { 'today/.regionwise.yml': '# Ours\nfailOn: never\n' },
     addTidb,
     { '.regionwise.yml': /^# Ours/ },
   ],
   [
-    'the flags for the version and the name',
+    'the flags for the version and the name @all',
     { 'today/topology.yaml': `# regionwise: version=v8.1.0\n${topology}` },
     [...addTidb, '--cluster-version', 'v6.5.0', '--cluster-name', 'shop'],
     { 'topology.yaml': /^# regionwise: name=shop\n# regionwise: version=v6.5.0\nglobal/ },
   ],
   [
-    'the dumps of --state',
+    'the dumps of --state @all',
     { 'dumps/a.json': rules, 'dumps/b.json': config },
     [...addTidb, '--state', 'dumps'],
     { 'state/config.json': /2h0m0s/ },
   ],
   [
-    'a dumped setting that the edit changes',
+    'a dumped setting that the edit changes @all',
     { 'today/state/config.json': config },
     ['--edit', 'replicas 2'],
     { 'state/config.json': /^(?!.*max-replicas).*2h0m0s/s },
   ],
   [
-    'stores whose copies stay',
+    'stores whose copies stay @all',
     { 'today/state/store.json': stores('Up', 'Up', 'Down') },
     addTidb,
     { 'state/store.json': /Down/ },
@@ -140,13 +140,13 @@ const rows: readonly Row[] = [
     ],
   ),
   [
-    'a second topology and today’s policies',
+    'a second topology and today’s policies @all',
     { ...policies, 'more.yaml': larger },
     ['more.yaml'],
     { 'shop/policies.sql': /shop/ },
   ],
   [
-    'a second topology with a base and its own policy',
+    'a second topology with a base and its own policy @all',
     {
       'next/more.yaml': `# regionwise: base=../today/topology.yaml\n${larger}`,
       'next/own.sql': policy('own', 'more.yaml'),
@@ -155,7 +155,7 @@ const rows: readonly Row[] = [
     { 'topology.yaml': /^global/, 'own.sql': /base=topology.yaml/ },
   ],
   [
-    'a policy above its topology',
+    'a policy above its topology @all',
     { 'next/tiup/more.yaml': larger, 'next/own.sql': policy('own', 'tiup/more.yaml') },
     ['next'],
     { 'own.sql': /base=tiup\/topology.yaml/ },
@@ -171,13 +171,13 @@ const rows: readonly Row[] = [
     { 'topology.plan.yaml': /qps: 5000.*storeUsed: 1400 GB.*tikv: 3/s },
   ],
   [
-    'a size on disk in place of a measurement',
+    'a size on disk in place of a measurement @all',
     { 'today/topology.plan.yaml': measuredPlan },
     ['--edit', 'set workload.sizeOnDisk=1TB'],
     { 'topology.plan.yaml': /^(?!.*storeUsed)/s },
   ],
   [
-    'a scale-out file',
+    'a scale-out file @all',
     {
       ...policies,
       'today/state/config.json': config,
@@ -235,7 +235,7 @@ describe('compare --output', () => {
   const options = {
     'its own plan file': { 'more.yaml': larger, 'more.plan.yaml': `${plan}prices: { node: 99 USD/month }\n` },
     'no plan file': { 'more.yaml': larger },
-    'other machines': { 'more.yaml': larger.replaceAll('host: 10.', 'host: 11.') },
+    'other machines @all': { 'more.yaml': larger.replaceAll('host: 10.', 'host: 11.') },
   };
   for (const [what, files] of Object.entries(options))
     it(`shows and writes the values of --set for an option with ${what}`, () => {

@@ -7,7 +7,7 @@ import { runInProcess } from '../in-process';
 describe('design --choose', () => {
   // At 1,000 QPS, the recommended design has the margin for heavier queries already.
   for (const name of ['recommended', 'cpu-margin'])
-    it(`writes the recommended design for ${name}`, async () => {
+    it(`writes the recommended design for ${name}${name === 'recommended' ? '' : ' @all'}`, async () => {
       const cwd = mkdtempSync(join(tmpdir(), 'regionwise-choose-'));
       try {
         let out = '';

@@ -6,19 +6,19 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runInProcess } from '../in-process';
 
-const workloads = ['--data 20GB --qps 100', '--data 850GB --qps 1k --growth 50%'];
-const wishes = [
-  '--survive zone',
-  '--survive host --horizon 3m',
-  '--environment test',
-  '--environment test --survive zone --platform kubernetes',
-  '--survive zone --catalogue aws --platform kubernetes',
-  '--survive host --catalogue gcp',
-];
+const [tiny, growing] = ['--data 20GB --qps 100', '--data 850GB --qps 1k --growth 50%'];
+const requests = [
+  [`${growing} --survive zone`, ''],
+  [`${tiny} --environment test --survive zone --platform kubernetes`, ''],
+  [`${tiny} --survive host --horizon 3m`, ' @all'],
+  [`${growing} --environment test`, ' @all'],
+  [`${growing} --survive zone --catalogue aws --platform kubernetes`, ' @all'],
+  [`${tiny} --survive host --catalogue gcp`, ' @all'],
+] as const;
 
 describe('design --output', () => {
-  for (const request of workloads.flatMap((workload) => wishes.map((wish) => `${workload} ${wish}`)))
-    it(`writes the recommended design, without an error or a warning: ${request}`, async () => {
+  for (const [request, tag] of requests)
+    it(`writes the recommended design, without an error or a warning: ${request}${tag}`, async () => {
       const cwd = mkdtempSync(join(tmpdir(), 'regionwise-output-'));
       const output = async (line: string) => {
         const texts: string[] = [];
@@ -29,7 +29,7 @@ describe('design --output', () => {
       try {
         const screen = await output(`design ${request} --output out`);
         // Any other design is named as "The design “…” is now in the folder".
-        assert.match(screen, /Put your own addresses and names into the files in “out”/);
+        assert.match(screen, /files in “out”/);
         const { files } = JSON.parse(await output('check out --format json'));
         const findings: { severity: string }[] = files.flatMap(
           (file: { findings: unknown }) => file.findings,

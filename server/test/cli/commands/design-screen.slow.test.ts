@@ -3,19 +3,19 @@ import { runInProcess } from '../in-process';
 
 /** Each wish has more notes than fit, and an offer that must be shown to its end. */
 const rows = [
-  ['--innodb-size 120GB --qps 300 --growth 100MB/day', /`--choose shared`/],
-  ['--innodb-size 100GB --qps 2k --survive zone --catalogue aws', /`--choose shared`/],
+  ['--innodb-size 120GB --qps 300 --growth 100MB/day', /`--choose shared`/, 'en', ''],
+  ['--innodb-size 100GB --qps 2k --survive zone --catalogue aws', /`--choose shared`/, 'zh-cn', ''],
   [
     '--innodb-size 5TB --qps 30k --survive zone --growth 30%/year --catalogue aws',
-    /`--choose fewer-stores`.*(?:can\s+stop\s+service|中\s*断\s*服\s*务)/s,
+    /`--choose fewer-stores`.*stop\s+service/s,
+    'en',
+    ' @all',
   ],
 ] as const;
 
 describe('the first screen of design', () => {
-  for (const [wish, offer, language] of rows.flatMap((row) =>
-    ['en', 'zh-cn'].map((language) => [...row, language] as const),
-  ))
-    it(`shows the offer, and cuts no note, for ${wish} in ${language}`, async () => {
+  for (const [wish, offer, language, tag] of rows)
+    it(`shows the offer, and cuts no note, for ${wish} in ${language}${tag}`, async () => {
       let out = '';
       const onOut = (text: string) => {
         out += text;

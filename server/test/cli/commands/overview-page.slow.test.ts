@@ -47,21 +47,21 @@ describe('overview --html', () => {
   it('keeps standard output for the JSON', () => {
     const { out, err } = desk.run(['overview', 'infra/test', '--format', 'json', '--html', 'all.html']);
     assert.equal(JSON.parse(out).clusters.length, 1);
-    assert.match(err, /The report is in all\.html/);
+    assert.match(err, /in all\.html/);
   });
 });
 
 describe('overview of a folder with a topology that cannot be opened', () => {
   const ways = [
-    ['a broken link', (path: string) => symlinkSync('gone.yaml', path), /leads to no file/],
-    ['no permission', (path: string) => writeFileSync(path, sound, { mode: 0 }), /EACCES/],
+    ['a broken link', (path: string) => symlinkSync('gone.yaml', path), /no file/, false],
+    ['no permission', (path: string) => writeFileSync(path, sound, { mode: 0 }), /EACCES/, true],
   ] as const;
-  for (const [title, spoil, cause] of process.platform === 'win32' ? [] : ways)
+  for (const [title, spoil, cause, humbly] of process.platform === 'win32' ? [] : ways)
     it(`gives the one with ${title} a row, and hides no other`, () => {
       const desk = new Desk().write({ 'shop/topology.yaml': sound });
       mkdirSync(join(desk.folder, 'pay'));
       spoil(join(desk.folder, 'pay/topology.yaml'));
-      const { code, out, err } = desk.run(['overview', '--format', 'json'], { humbly: true });
+      const { code, out, err } = desk.run(['overview', '--format', 'json'], { humbly });
       desk.clear();
       assert.equal(code, 0, err);
       const { clusters }: OverviewResult = JSON.parse(out);

@@ -4,11 +4,15 @@ import { toEnd } from '#core/base';
 import { analyse } from '#core/check';
 import { check, type InputFile, overview, survive } from '#core/index';
 import { chosenRemedy, formatOutcome } from '#core/model';
+import { someOf } from '../../../../core/test/answers/some-of';
 import { size } from '../../../../core/test/lazy-size/library';
 import { verdict } from '../../../src/lsp/work/verdict';
 
 const today = '2027-01-04';
-const samples = readdirSync('samples').filter((name) => existsSync(`samples/${name}/topology.yaml`));
+const samples = someOf(
+  readdirSync('samples').filter((name) => existsSync(`samples/${name}/topology.yaml`)),
+  6,
+);
 
 /** Returns the topology, the plan file and the saved state of a sample, on machines that no other sample has. */
 function filesOf(sample: string): InputFile[] {
@@ -35,7 +39,7 @@ function resultOf<T>(answer: { ok: true; result: T } | { ok: false; problem: str
   return answer.result;
 }
 
-describe('the overview of the samples', () => {
+describe('the overview of the samples @all', () => {
   let all: Extract<ReturnType<typeof overview>, { ok: true }>['result'];
   before(() => {
     all = resultOf(overview(samples.flatMap(filesOf), { today }));

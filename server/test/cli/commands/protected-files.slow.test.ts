@@ -147,7 +147,7 @@ describe('an output of a command', () => {
   }
 
   for (const format of ['text', 'json', 'sarif', 'github', 'markdown'])
-    it(`replaces an earlier report in ${format}, but not with a page`, async () => {
+    it(`replaces an earlier report in ${format}, but not with a page${format === 'text' || format === 'json' ? '' : ' @all'}`, async () => {
       desk.write({ 'ci.yml': 'on: push\n', 'config.json': '' });
       for (const language of ['en', 'zh-cn'])
         for (const input of [
@@ -171,7 +171,7 @@ describe('an output of a command', () => {
     }
   });
 
-  it('replaces an earlier page of any command, and a page of 0.10.0', async () => {
+  it('replaces an earlier page of any command, and a page of 0.10.0 @all', async () => {
     const policy =
       "default-src 'none'; style-src 'nonce-4x_-'; script-src 'nonce-4x_-'; base-uri 'none'; form-action 'none'";
     desk.write({

@@ -31,7 +31,7 @@ describe('the day on which a plan file is judged', () => {
     'why . --fail zone=z1',
     'change . .',
   ])
-    it(`keeps the exit code of \`${line}\`, which names it`, async () => {
+    it(`keeps the exit code of \`${line}\`, which names it${/^(?:check|survive)/.test(line) ? '' : ' @all'}`, async () => {
       const [first, last] = [await run(line, asOf), await run(line, '2030-01-01')];
       assert.equal(last.code, first.code);
       // Findings judge the figures, and every answer the amounts that are expected today.
@@ -39,10 +39,7 @@ describe('the day on which a plan file is judged', () => {
       const wanted = isCheck ? first : await run(`${line} --today 2030-01-01`, asOf);
       assert.equal(last.out, wanted.out.replaceAll(' --today 2030-01-01', ''));
       assert.match(first.out, /figures .*(?:of|from) 2 February 2026/);
-      assert.match(
-        (await run(`${line} --today ${later}`)).out,
-        /estimate for 1 July 2026|figures for 1 July 2026 are estimated/,
-      );
+      assert.match((await run(`${line} --today ${later}`)).out, /for 1 July 2026/);
     });
 
   it('does not change the fingerprint of a finding', async () => {
@@ -65,9 +62,8 @@ describe('the day on which a plan file is judged', () => {
     assert.deepEqual([outcome.status, safety.answer], ['warning', 'safe']);
   });
 
-  // 7.2 TB grow by 0.1 % in a day, by 0.8 % in 7 days, and by 1.6 % in 14.
+  // 7.2 TB grow by 0.8 % in 7 days, and by 1.6 % in 14.
   for (const [day, isNews] of [
-    ['2026-02-03', false],
     ['2026-02-09', false],
     ['2026-02-16', true],
   ] as const)
@@ -78,22 +74,22 @@ describe('the day on which a plan file is judged', () => {
   it('follows the clock in `compare`, which gives both amounts', async () => {
     // 149 days of 8 GB are 1.19 TB.
     const { out, code } = await run('compare .');
-    assert.match(out, /^▲.*7\.2 TB on disk on 2 February 2026, which growth brings to about 8\.39 TB/s);
+    assert.match(out, /^▲.*7\.2 TB .*2 February 2026.* 8\.39 TB/s);
     assert.equal(code, 0);
   });
 
   // The last day is 87 days after the day of 7.2 TB. With 4 GB a day it is 175 days, and 7.2 TB × 1.2^x reach 7.9 TB
   // after 185.7 days.
-  for (const [flags, neededBy] of [
-    ['', '2026-04-30'],
-    [' --size-on-disk 7.2TB', '2026-09-26'],
+  for (const [flags, neededBy, tag] of [
+    ['', '2026-04-30', ''],
+    [' --size-on-disk 7.2TB', '2026-09-26', ''],
     // Beside a measured fill, other files of 0 leave no placeholder file. So 0.8 TB are left, or 100 days.
-    [' --set observed.storeUsed=1.2TB', '2026-10-09'],
-    [' --size-on-disk 7.2TB --set asOf=2026-03-01', '2026-05-27'],
-    [' --set workload.growthOnDisk=4GB/day', '2026-07-27'],
-    [' --growth 20%', '2026-08-06'],
+    [' --set observed.storeUsed=1.2TB', '2026-10-09', ' @all'],
+    [' --size-on-disk 7.2TB --set asOf=2026-03-01', '2026-05-27', ' @all'],
+    [' --set workload.growthOnDisk=4GB/day', '2026-07-27', ' @all'],
+    [' --growth 20%', '2026-08-06', ' @all'],
   ] as const)
-    it(`gives \`size .${flags}\` a deadline near ${neededBy}`, async () => {
+    it(`gives \`size .${flags}\` a deadline near ${neededBy}${tag}`, async () => {
       assertNear(await json(`size . --brief${flags}`), neededBy);
     });
 

@@ -16,7 +16,7 @@ describe('import FILE --update', () => {
       'store.json': stores,
       'other.json': stores.replaceAll('10.8.', '10.9.'),
     });
-    assert.match(add('store.json').err, /prod has no earlier import/);
+    assert.match(add('store.json').err, /prod .*earlier import/);
     desk.run(['import', 'display.txt', '--output', 'prod']);
     desk.write({ 'prod/topology.yaml': `# mine\n${read('topology.yaml')}` });
     assert.equal(add('store.json').code, 0);

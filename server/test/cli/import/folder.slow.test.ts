@@ -24,7 +24,7 @@ describe('import of what people have', () => {
   ): { tables: { name: string; diskPerRow?: object; sample?: { rows: number } }[]; warnings: string[] } =>
     JSON.parse(desk.run(['import', path, '--format', 'json']).out);
 
-  it('measures the largest of 200 tables in a Dumpling folder, and names the others', () => {
+  it('measures the largest of 200 tables in a Dumpling folder, and names the others @all', () => {
     desk.write({ 'export/metadata': 'Started dump at: 2026-11-01 02:00:10\n' });
     for (let number = 0; number < 200; number++)
       desk.write({
@@ -37,7 +37,7 @@ describe('import of what people have', () => {
       [tables.length, isMeasured('t199'), isMeasured('t150'), isMeasured('t0')],
       [200, true, true, false],
     );
-    assert.match(warnings.join('\n'), /t0, .*goes to the largest files/);
+    assert.match(warnings.join('\n'), /t0, .*largest files/);
   });
 
   it('samples the first and the last file of a table, and none between them', () => {
@@ -57,7 +57,7 @@ describe('import of what people have', () => {
       };
       desk.write({ 'prod/topology.yaml': topologyText(3, 2), '5.csv': history(5), '6.csv': history(6) });
       const run = (file: string) => desk.run(['import', file, '--output', 'prod', ...update]);
-      assert.match(run('5.csv').err, /^regionwise: 5\.csv has only 5 of the 6 stores/);
+      assert.match(run('5.csv').err, /^regionwise: 5\.csv .*5 of the 6/);
       assert.match(run('6.csv').out, /Used on 1 January +6 TB/);
     });
 

@@ -59,7 +59,7 @@ describe('an import that is interrupted while it writes', () => {
   }
 
   // On a busy machine the signal may come after the last file.
-  it('leaves all files or none after Ctrl-C', async () => {
+  it('leaves all files or none after Ctrl-C @all', async () => {
     const signal = await interrupt('SIGINT');
     if (paths().length === 0) assert.equal(signal, 'SIGINT');
     else assert.deepEqual([regionCount(), paths().join().includes('.regionwise')], [30_000, false]);
@@ -73,7 +73,7 @@ describe('an import that is interrupted while it writes', () => {
     assert.ok([4, 30_000].includes(regionCount()));
   });
 
-  it('removes what a killed import left', async () => {
+  it('removes what a killed import left @all', async () => {
     await importSmall();
     desk.write({ 'prod/state/store.json.bak': '' });
     const before = paths();

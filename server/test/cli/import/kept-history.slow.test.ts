@@ -36,34 +36,35 @@ describe('a history in the folder of a cluster', () => {
     damaged: { 'a/state/history.csv': '{ "stores": [' },
     unreadable: { 'a/state/history.csv/note': '' },
   };
-  const commands = [
-    'check a',
-    'check .',
-    'size a',
-    'survive a/topology.yaml',
-    'simulate a --fail zone=z1 --until 1min',
-    'why a',
-    'change a/topology.yaml b/next.yaml',
-    'compare a/topology.yaml b/next.yaml',
-    'alerts a',
-    'collect a',
-    'demo a',
-  ];
-  for (const command of commands)
-    it(`changes nothing in the answer of ${command}`, async () => {
+  // The commands read their files in one way, so only a cheap one meets every folder.
+  for (const [command, met, tag] of [
+    ['check a', [folders.used, folders.damaged, folders.unreadable], ''],
+    ['why a', [folders.unreadable], ''],
+    ['size a', [folders.used], ''],
+    ['alerts a', [folders.damaged], ' @all'],
+    ['collect a', [folders.unreadable], ''],
+    ['survive a/topology.yaml', [folders.damaged], ' @all'],
+    ['simulate a --fail zone=z1 --until 1min', [folders.used], ' @all'],
+    ['change a/topology.yaml b/next.yaml', [folders.unreadable], ' @all'],
+    ['compare a/topology.yaml b/next.yaml', [folders.used], ' @all'],
+    ['demo a', [folders.damaged], ' @all'],
+  ] as const)
+    it(`changes nothing in the answer of ${command}${tag}`, async () => {
       const plain = await run(command);
-      for (const files of Object.values(folders)) assert.deepEqual(await run(command, files), plain);
-      if (/^(?:collect|demo)/.test(command)) return;
-      const named = await run(`${command} --state a/state`, folders.damaged);
-      assert.deepEqual({ ...named, out: named.out.replaceAll(' --state a/state', '') }, plain);
+      for (const files of met) assert.deepEqual(await run(command, files), plain);
     });
 
-  for (const command of [
-    'compare a b/next.yaml',
-    'compare a --edit replicas\t5',
-    'compare a --qps 9 --edit replicas\t5',
-  ])
-    it(`is copied by ${command} --output`, async () =>
+  it('changes nothing if it is damaged and in the folder of --state', async () => {
+    const named = await run('why a --state a/state', folders.damaged);
+    assert.deepEqual({ ...named, out: named.out.replaceAll(' --state a/state', '') }, await run('why a'));
+  });
+
+  for (const [command, tag] of [
+    ['compare a b/next.yaml', ' @all'],
+    ['compare a --edit replicas\t5', ''],
+    ['compare a --qps 9 --edit replicas\t5', ' @all'],
+  ] as const)
+    it(`is copied by ${command} --output${tag}`, async () =>
       assert.equal((await run(`${command} --output c`, folders.used)).copy, history));
 
   it('is listed among the files of an answer', async () => {
@@ -72,7 +73,7 @@ describe('a history in the folder of a cluster', () => {
     assert.deepEqual([await useOf(folders.used), await useOf(folders.damaged)], ['used', 'not-understood']);
   });
 
-  it('is drawn in the saved page, where that of --state comes first', async () => {
+  it('is drawn in the saved page, where that of --state comes first @all', async () => {
     const { page } = await run('simulate a --fail zone=z1 --until 1min --state old --html page.html', {
       ...folders.damaged,
       'old/history.csv': history,

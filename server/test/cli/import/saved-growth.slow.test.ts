@@ -45,7 +45,7 @@ describe('the growth from saved lists of stores', () => {
   }
   const keep = (lists: readonly string[]) =>
     desk.write(Object.fromEntries(lists.map((text, at) => [`a/state/history/list ${at}`, text])));
-  const sixADay = /The growth of (?:6 GiB|6\.44 GB) a day on disk comes from \d saved lists/;
+  const sixADay = / (?:6 GiB|6\.44 GB) a day .*?\d saved lists/;
   const unknown = 'The growth of the data is unknown';
   const leftOut = (reason: string) =>
     new RegExp(`list 0 does not count for the growth. ${reason}.*${sixADay.source}`);
@@ -79,7 +79,7 @@ describe('the growth from saved lists of stores', () => {
       assert.match(await run('size a --brief --horizon 1m'), expected);
     });
 
-  it('is the same however the lists are given', async () => {
+  it('is the same however the lists are given @all', async () => {
     keep([month]);
     desk.write({ 'old.json': month, 'new.json': list(0, 3000), 'b/topology.yaml': topology });
     for (const paths of [

@@ -20,7 +20,7 @@ describe('the exit code follows the printed mark', () => {
   ];
   const withVerdict = questions.filter((question) => !/^(?:check|alerts)/.test(question));
   for (const [index, question] of withVerdict.entries())
-    it(question, () => {
+    it(`${question}${question === gate || question === stop ? '' : ' @all'}`, () => {
       for (const [at, files] of clusters.entries()) {
         const limit = limits[(at + index) % limits.length] ?? '';
         const asked = `${question.replace(' --fail-on failed', '')} --fail-on ${limit}`;
@@ -139,7 +139,7 @@ describe('the nodes of a scale-out file', () => {
     it(`carry no load in the maintenance of ${operands}`, () =>
       withDesk(files, (desk) => {
         assert.equal(ask(desk, 'maintenance PATH --stop 10.0.1.2', ...operands).mark, '✕');
-        assert.match(ask(desk, 'survive PATH', ...operands).out, /after the scale-out in scale-out\.yaml/);
+        assert.match(ask(desk, 'survive PATH', ...operands).out, /scale-out in scale-out\.yaml/);
       }));
 });
 

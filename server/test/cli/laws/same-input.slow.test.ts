@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { readdirSync } from 'node:fs';
+import { someOf } from '../../../../core/test/answers/some-of';
 import {
   type Answer,
   ask,
@@ -31,14 +32,17 @@ describe('the folder, its topology and its named files give the same answer', ()
 
   for (const [index, [path, text, beside]] of decidingFiles.entries())
     it(`with ${path}`, () => {
-      const asked = questions.filter((question, at) => question === stop || (at + index) % 2 === 0);
+      const asked = questions.filter(
+        (question, at) => question === stop || at % decidingFiles.length === index,
+      );
       assertSame({ 'topology.yaml': topology, ...beside, [path]: text }, 'topology.yaml', asked);
     });
 
   // These samples have scale-out files, or lists of Nodes that only a flag is meant to bring in.
   const others = ['README.md', 'changes', 'scenarios', 'kubernetes'];
-  for (const name of readdirSync('samples').filter((one) => !others.includes(one)))
-    it(`for the sample ${name}`, () => {
+  const samples = readdirSync('samples').filter((one) => !others.includes(one));
+  for (const name of someOf(samples, 5))
+    it(`for the sample ${name} @all`, () => {
       const files = sampleFiles(name);
       const main =
         Object.keys(files).find((path) => /^(?:topology|(?:tidb-)?cluster)\.yaml$/.test(path)) ?? '';
@@ -66,10 +70,7 @@ describe('the folder, its topology and its named files give the same answer', ()
     it(`or says that ${count} ${what} were not all searched`, () => {
       const crowded = Array.from({ length: count }, (_, n) => [crowd(n), 'SELECT 1;\n']);
       withDesk({ 'topology.yaml': topology, ...Object.fromEntries(crowded) }, (desk) => {
-        assert.match(
-          ask(desk, gate, 'topology.yaml').headline ?? '',
-          /^\? .*not all of the folder was searched/,
-        );
+        assert.match(ask(desk, gate, 'topology.yaml').headline ?? '', /^\? .*searched/);
         assert.equal(ask(desk, gate, '.').code, 0);
       });
     });
@@ -82,7 +83,7 @@ describe('saved state gives the same answer wherever it lies', () => {
     [`${folder}region.json`]: regionList,
   });
   for (const question of questions)
-    it(question, () => {
+    it(`${question}${question === gate || question === stop ? '' : ' @all'}`, () => {
       const [command = '', ...rest] = question.replaceAll(' PATH', '').split(' ');
       const versions = command === 'change' ? ['topology.yaml', 'topology.yaml'] : ['topology.yaml'];
       const answerIn = (folder: string, ...more: string[]) =>

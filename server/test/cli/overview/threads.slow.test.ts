@@ -70,12 +70,12 @@ describe('an overview on four cores', () => {
   });
 
   for (const [fate, before, delivers] of workers)
-    it(`gives the output, page and exit code of one thread if the worker ${fate}`, async () => {
+    it(`gives the output, page and exit code of one thread if the worker ${fate}${delivers ? '' : ' @all'}`, async () => {
       desk.write({ 'worker.mjs': workerScript(before), 'delivered.log': '' });
       assert.deepEqual(await answer({ cores: () => 4, script: join(desk.folder, 'worker.mjs') }), alone);
       assert.equal(read('delivered.log').startsWith('1\n'), delivers);
     });
 
-  it('gives them too if no worker can start', async () =>
+  it('gives them too if no worker can start @all', async () =>
     assert.deepEqual(await answer({ cores: () => 4, script: join(desk.folder, 'gone.mjs') }), alone));
 });

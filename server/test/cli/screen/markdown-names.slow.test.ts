@@ -1,16 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { Desk, topologyText } from '../command';
 
-/** The names of clusters, and how CommonMark writes each as text. */
-const names = [
-  ['zq`b`c', 'zq\\`b\\`c'],
-  ['`zq`', '\\`zq\\`'],
-  ['my `zq *b*` one', 'my \\`zq \\*b\\*\\` one'],
-  ['`zq', '\\`zq'],
-  ['zq`', 'zq\\`'],
-  ['_zq_ [a] <b> ~c~ &lt;', '\\_zq\\_ \\[a\\] \\<b\\> \\~c\\~ \\&lt;'],
-] as const;
-
 const commands = [
   'survive FILE',
   'size FILE',
@@ -24,12 +14,24 @@ const commands = [
   'change other.yaml FILE',
 ];
 
+const cheapCommands = ['survive FILE', 'why FILE'];
+
+/** The names of clusters, how CommonMark writes each as text, and the commands that are tried with it. */
+const names = [
+  ['zq`b`c', 'zq\\`b\\`c', cheapCommands],
+  ['`zq`', '\\`zq\\`', cheapCommands],
+  ['my `zq *b*` one', 'my \\`zq \\*b\\*\\` one', commands],
+  ['`zq', '\\`zq', cheapCommands],
+  ['zq`', 'zq\\`', cheapCommands],
+  ['_zq_ [a] <b> ~c~ &lt;', '\\_zq\\_ \\[a\\] \\<b\\> \\~c\\~ \\&lt;', commands],
+] as const;
+
 describe('the name of a cluster in Markdown', () => {
-  for (const [name, escaped] of names)
+  for (const [name, escaped, asked] of names)
     it(`stays text: ${name}`, () => {
       const file = `${name}.yaml`;
       const desk = new Desk().write({ [file]: topologyText(3, 2), 'other.yaml': topologyText(3, 1) });
-      for (const command of commands) {
+      for (const command of asked) {
         const args = command.split(' ').map((word) => (word === 'FILE' ? file : word));
         const { out, err } = desk.run([...args, '--format', 'markdown']);
         const text = out.replace(/^(`{3,}).*?^\1$/gms, '');

@@ -5,7 +5,7 @@ import { simulate } from '#core/index';
 import { simulateSummary } from '#core/present/summaries/simulate';
 import { questions, tightRepair } from '../../../../core/test/answers/agreement/drawn';
 import { eachValueOnce } from '../../../../tools/mocha/combinations';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { answersOf, assertAnswersFit } from './answers';
 import { assertFits } from './one-screen';
 
@@ -15,7 +15,7 @@ describe('the answers for a cluster in the terminal', () => {
   const written = readdirSync('samples/writes').filter((file) => file.endsWith('.yaml'));
   const scenarios = written.filter((file) => file.includes('.scenario.'));
   for (const [scenario, language] of eachValueOnce(scenarios, languages)) {
-    it(`fit, and meet the expectations: samples/writes/${scenario}`, () => {
+    it(`fit, and meet the expectations: samples/writes/${scenario} @all`, () => {
       const files = written.map((path) => ({ path, text: readFileSync(`samples/writes/${path}`, 'utf8') }));
       const answer = simulate(files, { scenario, language });
       assert.ok(answer.ok, answer.ok ? '' : answer.problem);
@@ -29,7 +29,7 @@ describe('the answers for a cluster in the terminal', () => {
       fc.property(questions, fc.constantFrom(...languages), ({ files, fail }, language) =>
         assertAnswersFit(answersOf(files, language, fail)),
       ),
-      { ...runs(6), endOnFailure: true, examples: [[tightRepair, 'zh-cn']] },
+      { ...costlyRuns(6), endOnFailure: true, examples: [[tightRepair, 'zh-cn']] },
     );
   }).timeout(0);
 });
