@@ -31,7 +31,6 @@ describe('the code cache', () => {
     bundle = join(folder, 'bundle.cjs');
     cache = `${bundle}.cache`;
     write('副本');
-    assertPrints('副本');
   });
   afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -48,6 +47,7 @@ describe('the code cache', () => {
   ];
   for (const [name, change, word, isKept] of cases) {
     it(name, () => {
+      assertPrints('副本');
       const { ino } = statSync(cache, { bigint: true });
       change();
       assertPrints(word);
@@ -71,7 +71,6 @@ describe('the code cache', () => {
   }
 
   it('is left out when it cannot be written', () => {
-    rmSync(cache);
     mkdirSync(cache);
     assertPrints('副本');
   });

@@ -74,28 +74,36 @@ describe('a repeated mistake gives one finding', () => {
     }
   });
 
-  it('the fix of a habit corrects every place, and brings no new error, for each rule', () => {
-    const tried = pagesOf(catalogue).flatMap(({ code, example }) => {
-      const text = multiplied(example.bad);
-      const before = text === undefined ? [] : findings(example, text);
-      const habits = before.filter(
-        (one) => one.code === code && one.related.some(({ isRepeat }) => isRepeat),
-      );
-      return habits.flatMap(({ fixes }) =>
-        fixes.map(({ edits }) => {
-          const after = findings(example, applyEdits(text ?? '', edits));
-          const isNew = (one: Finding) =>
-            one.severity === 'error' && !before.some((old) => old.code === one.code);
-          const left = after.filter((one) => one.code === code).length;
-          const others = before.filter((one) => one.code === code).length - 1;
-          assert.deepEqual([code, left, after.filter(isNew).map((one) => one.code)], [code, others, []]);
-          return code;
-        }),
-      );
-    });
-    assert.ok(tried.includes('tiup/port-conflict') && tried.includes('labels/missing-level'), tried.join());
+  describe('the fix of a habit corrects every place, and brings no new error,', () => {
+    const usual = ['tiup/port-conflict', 'labels/missing-level'];
+    for (const code of usual)
+      it(`for ${code}`, () =>
+        assert.ok(checkedHabits(catalogue.filter((rule) => rule.code === code)).includes(code)));
+
+    it('for each other rule @all', () =>
+      assert.notDeepEqual(checkedHabits(catalogue.filter(({ code }) => !usual.includes(code))), []));
   });
 });
+
+/** Checks each fix of a habit in the multiplied examples of these rules, and returns its rule's code. */
+function checkedHabits(rules: Parameters<typeof pagesOf>[0]): string[] {
+  return pagesOf(rules).flatMap(({ code, example }) => {
+    const text = multiplied(example.bad);
+    const before = text === undefined ? [] : findings(example, text);
+    const habits = before.filter((one) => one.code === code && one.related.some(({ isRepeat }) => isRepeat));
+    return habits.flatMap(({ fixes }) =>
+      fixes.map(({ edits }) => {
+        const after = findings(example, applyEdits(text ?? '', edits));
+        const isNew = (one: Finding) =>
+          one.severity === 'error' && !before.some((old) => old.code === one.code);
+        const left = after.filter((one) => one.code === code).length;
+        const others = before.filter((one) => one.code === code).length - 1;
+        assert.deepEqual([code, left, after.filter(isNew).map((one) => one.code)], [code, others, []]);
+        return code;
+      }),
+    );
+  });
+}
 
 function findings(example: RuleExample, text: string): readonly Finding[] {
   return analyse(exampleFiles(example, text), options).byFile.get(example.path) ?? [];

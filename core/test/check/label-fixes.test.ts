@@ -285,12 +285,13 @@ describe('the ways out of a mistake in labels', () => {
     );
   for (const [name, code, file, titles] of topologies)
     for (const style of [blockStyle, flowStyle])
-      it(`${code}, ${name}, ${style.name}`, () => check(style(file), code, titles));
+      it(`${code}, ${name}, ${style.name}${style === flowStyle ? ' @all' : ''}`, () =>
+        check(style(file), code, titles));
   // TiDB Operator drops `isolation-level` from a map, which `operator/config-dropped` reports.
   for (const [code, replication, titles] of manifests)
     for (const [name, style] of Object.entries(configStyles))
       if (name === 'TOML' || !code.startsWith('isolation'))
-        it(`${code} in a manifest, ${name}`, () => {
+        it(`${code} in a manifest, ${name}${name === 'flow' ? ' @all' : ''}`, () => {
           const config = style(replication).replaceAll('\n', '\n      ');
           check(tidbCluster({}).replace(/\|\n +\[replication\]\n.*/, config), code, titles);
         });

@@ -42,7 +42,7 @@ describe('a count above its limit', () => {
 
   it('of events is refused', () => {
     const events = Array.from(
-      { length: 10_000 },
+      { length: 201 },
       (_, at) => `  - { at: ${at} min, ${at % 2 ? 'heal' : 'fail'}: zone=z1 }\n`,
     );
     const scenario = {

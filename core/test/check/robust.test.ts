@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { analyse } from '#core/check/analyse';
 import { check, toCheckResult } from '#core/check/check';
 import type { CheckResult } from '#core/model/results/check-result';
-import { runs } from '../../../tools/mocha/runs';
+import { costlyRuns } from '../../../tools/mocha/runs';
 
 const texts = readdirSync('samples')
   .map((name) => join('samples', name))
@@ -68,6 +68,13 @@ function insideFile(result: CheckResult, text: string): void {
   }
 }
 
+const slips: HandEdit[] = [
+  { at: 12, what: 'double', by: '' },
+  { at: 20, what: 'drop', by: '' },
+  { at: 9, what: 'indent', by: '' },
+  { at: 15, what: 'replace', by: '{' },
+];
+
 describe('any text', () => {
   it('is analysed with positions inside the text, and with the same result as an incremental analysis', () => {
     fc.assert(
@@ -87,7 +94,7 @@ describe('any text', () => {
           }
         },
       ),
-      runs(80),
+      { ...costlyRuns(80, 3), examples: [[readFileSync('samples/six-stores/topology.yaml', 'utf8'), slips]] },
     );
   });
 });

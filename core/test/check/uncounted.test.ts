@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { once } from '#core/base/collections/remembered';
 import { overviewFor } from '#core/commands';
 import { compare, type InputFile, maintenance, network, overview, simulate, survive } from '#core/index';
 import { configComponents, configKeys } from '#core/input/schemas/config/catalogue';
@@ -157,8 +158,9 @@ describe('a stated value that no model counts', () => {
     };
     const mild = { 'tidb graceful-wait-before-shutdown': 30 };
     const harmful = screenOf({ ...mild, 'tikv raftstore.prevote': false, 'cdc capture-session-ttl': 60 });
-    assert.deepEqual(screenOf(mild), screenOf({}));
-    assert.deepEqual(harmful.outcome, screenOf({}).outcome);
+    const usual = screenOf({});
+    assert.deepEqual(screenOf(mild), usual);
+    assert.deepEqual(harmful.outcome, usual.outcome);
     assert.equal(harmful.texts.length, 1);
     assert.match(harmful.texts[0] ?? '', /prevote` is false instead of true.*`capture-session-ttl`/);
     assert.doesNotMatch(harmful.texts[0] ?? '', /graceful/);
@@ -167,22 +169,23 @@ describe('a stated value that no model counts', () => {
 
 describe('an overview', () => {
   const options = { language: 'en' } as const;
+  const usualOutcome = once(() => resultOf(overview(filesWith({}))).outcome);
   const inFolder = (folder: string, settings: Settings) =>
     filesWith(settings).map(({ path, text }) => ({ path: `${folder}/${path}`, text }));
-  for (const [name, value] of [
+  for (const [name, value, tier = ''] of [
     ['variable tidb_super_read_only', 'ON'],
-    ['tikv raftstore.store-pool-size', 1],
+    ['tikv raftstore.store-pool-size', 1, ' @all'],
     // It bears on both `survive` and `size`.
-    ['pd quota-backend-bytes', '1GiB'],
+    ['pd quota-backend-bytes', '1GiB', ' @all'],
   ] as const)
-    it(`names ${name} = ${value} once on each of its screens, and keeps its mark`, () => {
+    it(`names ${name} = ${value} once on each of its screens, and keeps its mark${tier}`, () => {
       const files = filesWith({ [name]: value });
       const { result, only } = resultOf(overviewFor(files, {}, { showsOnly: true }));
       assert.ok(only);
       const both = resultOf(overview([...inFolder('one', { [name]: value }), ...inFolder('other', {})]));
       const ofCommands = [commands.survive, commands.size].flatMap((ask) => ask(files).uncounted ?? []);
       assert.deepEqual(result.clusters[0]?.uncounted, ofCommands.slice(0, 1));
-      assert.deepEqual(result.outcome, resultOf(overview(filesWith({}))).outcome);
+      assert.deepEqual(result.outcome, usualOutcome());
       for (const summary of [
         oneClusterSummary(result, only, options),
         overviewSummary(only, 'en'),
@@ -218,16 +221,16 @@ describe('the fields of a manifest', () => {
 });
 
 describe('two options that differ in one value', () => {
-  for (const [name, value, unmodelled] of [
+  for (const [name, value, unmodelled, tier = ''] of [
     ['tikv server.grpc-compression-type', 'gzip', ['tikv.server.grpc-compression-type']],
     // This is the default.
     ['tikv server.grpc-compression-type', 'none', undefined],
-    ['tikv storage.block-cache.capacity', '8GB', undefined],
-    ['pd lease', 10, undefined],
-    ['pd schedule.store-limit-version', 'v2', ['pd.schedule.store-limit-version']],
+    ['tikv storage.block-cache.capacity', '8GB', undefined, ' @all'],
+    ['pd lease', 10, undefined, ' @all'],
+    ['pd schedule.store-limit-version', 'v2', ['pd.schedule.store-limit-version'], ' @all'],
     ['variable tidb_enable_1pc', 'OFF', ['tidb_enable_1pc']],
   ] as const)
-    it(`${unmodelled ? 'names' : 'does not name'} ${name} = ${value}`, () => {
+    it(`${unmodelled ? 'names' : 'does not name'} ${name} = ${value}${tier}`, () => {
       const { options } = resultOf(compare(filesWith({}), [filesWith({ [name]: value })]));
       assert.deepEqual(options[1]?.unmodelled, unmodelled);
     });

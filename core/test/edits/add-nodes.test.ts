@@ -73,8 +73,9 @@ describe('addNodes', () => {
           ordersOf(descriptionOf(after)).flatMap(({ add }) => add),
           [],
         );
+        const known = errors(files);
         assert.deepEqual(
-          errors(after).filter((code) => !errors(files).includes(code)),
+          errors(after).filter((code) => !known.includes(code)),
           [],
         );
         assert.match(after[1]?.text ?? '', /# kept/);

@@ -10,16 +10,17 @@ import { type Baseline, withoutBaselineFindings } from '#core/present/baseline';
 import { catalogue } from '#core/rules/catalogue';
 import { pagesOf } from '../examples/pages';
 
-const files = pagesOf(catalogue)
-  .flatMap(({ code, example }) =>
-    exampleFiles(example, example.bad).map((file) => ({ ...file, path: `${code}/${file.path}` })),
-  )
-  .filter(({ state }) => !state);
+const folders = pagesOf(catalogue).map(({ code, example }) =>
+  exampleFiles(example, example.bad)
+    .filter(({ state }) => !state)
+    .map((file) => ({ ...file, path: `${code}/${file.path}` })),
+);
 
 describe('a baseline of a released version', () => {
   let result: CheckResult;
   before(() => {
-    result = check(files, { language: 'en' });
+    const options = { language: 'en' } as const;
+    result = { ...check([], options), files: folders.flatMap((files) => check(files, options).files) };
   });
 
   for (const commit of ['c7ddcc0', 'd92ba85']) {

@@ -4,7 +4,7 @@ import { render, translate } from '#core/base/messages/message';
 import { absolute } from '#core/base/text/tree/place';
 import { analyse } from '#core/check/analyse';
 import { exampleFiles } from '#core/check/example-files';
-import type { RuleExample } from '#core/check/read-page';
+import type { RuleExample, RulePage } from '#core/check/read-page';
 import { catalogue } from '#core/rules/catalogue';
 import type { InputFile } from '#core/workspace/files';
 import { edited } from '../check/harm';
@@ -43,6 +43,22 @@ const remainingCodes: Readonly<Record<string, readonly string[]>> = {
   'plan/too-few-nodes': ['tiup/stand-in'],
   'labels/isolation-domains': ['replicas/more-than-domains'],
 };
+
+function assertFixed({ code, example }: RulePage, text: string, found: readonly Finding[]): void {
+  for (const { edits } of found.flatMap(({ fixes }) => fixes)) {
+    assert.ok(edits.length > 0);
+    const after = edited(exampleFiles(example, text), edits);
+    const fixed = after.find(({ path }) => path === example.path)?.text ?? '';
+    assert.deepEqual(
+      findingsIn(after, example).map((finding) => finding.code),
+      remainingCodes[code] ?? [],
+      fixed,
+    );
+    const linesGone = edits.reduce((sum, edit) => sum + linesRemoved(edit), 0);
+    assert.ok(count(fixed, '# keep') >= count(text, '# keep') - linesGone, fixed);
+    assert.equal(count(fixed, '\r\n'), text.includes('\r\n') ? count(fixed, '\n') : 0);
+  }
+}
 
 describe('the catalogue of rules', () => {
   it('names every rule once, by its folder', () => {
@@ -84,28 +100,13 @@ describe('the catalogue of rules', () => {
       });
 
       if (found.every(({ fixes }) => fixes.length === 0)) return;
-      it('is gone after each of its fixes, which touch nothing else', () => {
-        const crlf = rule.example.bad.replaceAll('\n', '\r\n');
+      it('is gone after each of its fixes', () => assertFixed(rule, rule.example.bad, found));
+
+      it('is gone after each of its fixes, which keep comments and CRLF @all', () => {
+        const { path, bad } = rule.example;
         // JSON has no comments.
-        const withComments = rule.example.path.endsWith('.json') ? [] : [commented(rule.example.bad)];
-        for (const text of [rule.example.bad, ...withComments, crlf]) {
-          for (const { fixes } of findings(rule.example, text)) {
-            for (const { edits } of fixes) {
-              assert.ok(edits.length > 0);
-              const path = rule.example.path;
-              const after = edited(exampleFiles(rule.example, text), edits);
-              const fixed = after.find((file) => file.path === path)?.text ?? '';
-              assert.deepEqual(
-                findingsIn(after, rule.example).map(({ code }) => code),
-                remainingCodes[rule.code] ?? [],
-                fixed,
-              );
-              const linesGone = edits.reduce((sum, edit) => sum + linesRemoved(edit), 0);
-              assert.ok(count(fixed, '# keep') >= count(text, '# keep') - linesGone, fixed);
-              assert.equal(count(fixed, '\r\n'), text === crlf ? count(fixed, '\n') : 0);
-            }
-          }
-        }
+        const text = (path.endsWith('.json') ? bad : commented(bad)).replaceAll('\n', '\r\n');
+        assertFixed(rule, text, findings(rule.example, text));
       });
     });
   }

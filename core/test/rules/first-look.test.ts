@@ -54,7 +54,7 @@ describe('the loss of a zone', () => {
       const answers = [
         survive(files),
         survive(files, { require: 'zone' }),
-        simulate(files, { fail: `zone=${zone}` }),
+        simulate(files, { fail: `zone=${zone}`, untilMs: 300_000 }),
       ];
       assert.deepEqual(
         answers.map((answer) => answer.ok && answer.result.outcome.status),

@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { once } from '#core/base/collections/remembered';
 import { memorySizesBlock } from '#server/report/capacity/memory-sizes';
 import { reportPage } from '#server/report/page';
 import { reportData, textOf, topologyText } from './fixture';
@@ -7,9 +8,10 @@ describe('the chips and the buttons of a report', () => {
   const topology = `global: { ssh_prot: 22 }\n${topologyText(3, 1)}`;
   const plan =
     'workload: { data: 500 GB, qps: 5k, costPerQuery: simple }\nhardware: { default: { cpu: 16, memory: 128 GiB } }\n';
+  const planned = once(() => reportData(topologyText(3, 1), { plan }));
 
   it('ask for the fact that the verdict lacks, show the values behind the capacity, and fold the assumptions', () => {
-    const page = reportPage(reportData(topologyText(3, 1), { plan }));
+    const page = reportPage(planned());
     const capacity = page.slice(
       page.indexOf('id="cluster-1-capacity"'),
       page.indexOf('id="cluster-1-design"'),
@@ -24,15 +26,15 @@ describe('the chips and the buttons of a report', () => {
   });
 
   it('offer to enter the rates of failures until the year is known', () => {
-    const textWith = (plan: string) => textOf(reportPage(reportData(topologyText(3, 1), { plan })));
-    assert.match(textWith(plan), /Estimate a year’s outage…/);
-    const known = textWith('failures: { host: 0.5/year, repair: 24 h }\n');
+    assert.match(textOf(reportPage(planned())), /Estimate a year’s outage…/);
+    const rates = 'failures: { host: 0.5/year, repair: 24 h }\n';
+    const known = textOf(reportPage(reportData(topologyText(3, 1), { plan: rates })));
     assert.match(known, /Outage in an average year/);
     assert.doesNotMatch(known, /Estimate the outage/);
   });
 
   it('stand for the keys below the table of memory sizes', () => {
-    const size = reportData(topologyText(3, 1), { plan }).clusters[0]?.size ?? assert.fail();
+    const size = planned().clusters[0]?.size ?? assert.fail();
     const text = textOf(memorySizesBlock(size, { id: 'a', language: 'en' })?.text ?? '');
     assert.match(text, /128 GiB[^.]*The reads of the busiest store are estimated\. (?!observed)/);
   });

@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { once } from '#core/base/collections/remembered';
 import { memorySizesBlock } from '#server/report/capacity/memory-sizes';
 import { reportPage } from '#server/report/page';
 import { size } from '../../../core/test/lazy-size/library';
@@ -12,6 +13,8 @@ function planOf(workload: string): string {
 function dataOf(workload: string, more = '') {
   return reportData(topologyText(3, 2), { plan: planOf(workload) + more });
 }
+
+const oneTerabyte = once(() => dataOf('data: 1 TB'));
 
 describe('the capacity in the report', () => {
   // Half of 2 GiB is less than an idle TiKV needs.
@@ -27,7 +30,7 @@ describe('the capacity in the report', () => {
     });
 
   it('has What if in an editor, and not in a saved page', () => {
-    const data = dataOf('data: 1 TB');
+    const data = oneTerabyte();
     const hasControls = (page: string) => /data-(?:inputs|apply)/.test(page.slice(page.indexOf('<main')));
     assert.deepEqual([reportPage(data), reportPage(data, { hrefOf: String })].map(hasControls), [
       true,
@@ -37,15 +40,22 @@ describe('the capacity in the report', () => {
 
   const bars = [
     [
-      'data: 1 TB',
+      '1 TB',
+      oneTerabyte,
       /^data \d+ GB, temporary files 130 GB, repair \d+ GB, free \d+ GB, reserve \d+ GB$/,
       false,
     ],
-    ['data: 5 TB', /^data [\d.]+ TB, repair [\d.]+ [GT]B, reserve \d+ GB$/, true],
+    [
+      '5 TB',
+      () => dataOf('data: 5 TB'),
+      /^data [\d.]+ TB, repair [\d.]+ [GT]B, reserve \d+ GB$/,
+      true,
+      ' @all',
+    ],
   ] as const;
-  for (const [workload, words, isOutgrown] of bars)
-    it(`labels at most five parts on each bar with ${workload}, and has no legend`, () => {
-      const page = reportPage(reportData(topologyText(3, 2), { plan: planOf(workload) }), { hrefOf: String });
+  for (const [amount, data, words, isOutgrown, tier = ''] of bars)
+    it(`labels at most five parts on each bar with ${amount}, and has no legend${tier}`, () => {
+      const page = reportPage(data(), { hrefOf: String });
       const part = /class="tried-bars".*?data-part="plan"/s.exec(page)?.[0] ?? '';
       const drawn = part.match(/<svg class="gauge.*?<\/svg>/g) ?? [];
       assert.equal(drawn.length, 2);
@@ -85,18 +95,19 @@ describe('the capacity in the report', () => {
   const apart = topologyText(3, 2).replace(/(?<=(?:pd|tidb)_servers:\n)(?: {2}- host: .*\n)+/g, (hosts, at) =>
     hosts.replaceAll('10.0.', `10.${at % 200}.`),
   );
-  for (const [what, text, workload, picture] of [
+  for (const [what, text, workload, picture, tier = ''] of [
     ['growing data', apart, 'data: 1 TB, growth: 10 %/year', /class="use"/],
     [
       'data that does not grow',
       apart,
       'data: 1 TB',
       /data-part="plan"><\/div><div class="tried-bars"[^>]*><div/,
+      ' @all',
     ],
     ['no workload', apart, '', /room for data/],
-    ['too little memory', topologyText(3, 2), 'data: 1 TB, growth: 10 %/year', /memory-rows/],
+    ['too little memory', topologyText(3, 2), 'data: 1 TB, growth: 10 %/year', /memory-rows/, ' @all'],
   ] as const)
-    it(`has the picture for ${what}, and no request if nothing is to be bought`, () => {
+    it(`has the picture for ${what}, and no request if nothing is to be bought${tier}`, () => {
       const tab = tabOf(reportPage(reportData(text, { plan: planOf(workload) }), { hrefOf: String }));
       assert.match(tab, picture);
       assert.doesNotMatch(tab, /purchase request/);

@@ -62,15 +62,17 @@ describe('the course of a simulation in a page', () => {
       assert.deepEqual([page.includes('data-play'), page.includes('-run-1-charts')], [hasCourse, hasCourse]);
     });
 
-  for (const [stores, fail, edits] of [
+  for (const [stores, fail, edits, tier = ''] of [
     [2, 'zone=z3', ['isolation zone']],
-    [1, 'zone=z3', []],
+    [1, 'zone=z3', [], ' @all'],
     [2, 'host=h3-1', []],
     [1, 'link=z1:z2', ['forwarding']],
-    [1, 'link=z1:z2,zone=z2', []],
+    [1, 'link=z1:z2,zone=z2', [], ' @all'],
   ] as const)
-    it(`offers to try [${edits}] after ${fail}, with ${stores} stores in each zone`, () => {
-      const page = reportPage(reportData(topologyText(3, stores), { fail }));
+    it(`offers to try [${edits}] after ${fail}, with ${stores} stores in each zone${tier}`, () => {
+      const page = reportPage(
+        reportData(topologyText(3, stores), { plan: 'workload: { data: 10 GB }\n', fail }),
+      );
       assert.deepEqual(
         [...page.matchAll(/data-try-edit="([^"]*)"/g)].map(([, edit]) => edit),
         edits,

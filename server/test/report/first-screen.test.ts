@@ -49,12 +49,12 @@ describe('the picture of a simulation', () => {
       )
       .join('')}`;
   // A query of 480 s of CPU, 180 times an hour, takes 24 cores. Two nodes have 32, and one has 16.
-  for (const [name, nodes, perHour, overloaded] of [
+  for (const [name, nodes, perHour, overloaded, tier = ''] of [
     ['the TiFlash that is left', tiflash(undefined, undefined), 180, ['10.0.9.2']],
-    ['only the Compute Node', tiflash('compute', 'compute', 'write', 'write'), 180, ['10.0.9.2']],
-    ['nothing under a light load', tiflash(undefined, undefined), 18, []],
+    ['only the Compute Node', tiflash('compute', 'compute', 'write', 'write'), 180, ['10.0.9.2'], ' @all'],
+    ['nothing under a light load', tiflash(undefined, undefined), 18, [], ' @all'],
   ] as const)
-    it(`marks as overloaded ${name}`, () => {
+    it(`marks as overloaded ${name}${tier}`, () => {
       const plan = `workload: { data: 100 GB, qps: 100, analytics: [{ cpuTime: 480 s, perHour: ${perHour} }] }\nhardware: { default: { cpu: 16, memory: 128 GiB, disk: 2 TB } }\n`;
       const page = reportPage(reportData(topologyText(3, 1) + nodes, { plan, fail: 'machine=10.0.9.1' }));
       const marked = simulationOf(page).matchAll(/title="[^"]*?([\d.]{7,})[^>]*data-state="overloaded"/g);
@@ -70,7 +70,7 @@ describe('the picture of a simulation', () => {
   ] as const)
     it(`strikes out the links that lead nowhere after the loss of ${fail}`, () => {
       const plan =
-        'network: { links: [{ between: [z1, z2], roundTrip: 9 ms }, { between: [z1, z3], roundTrip: 9 ms }, { between: [z2, z3], roundTrip: 9 ms }] }\n';
+        'workload: { data: 10 GB }\nnetwork: { links: [{ between: [z1, z2], roundTrip: 9 ms }, { between: [z1, z3], roundTrip: 9 ms }, { between: [z2, z3], roundTrip: 9 ms }] }\n';
       const picture = simulationOf(reportPage(reportData(topologyText(3, 2), { plan, fail })));
       assert.equal(picture.match(/data-wire=/g)?.length, 3);
       assert.deepEqual(

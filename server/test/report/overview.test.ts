@@ -30,8 +30,13 @@ function sized(plan: string, language: 'en' | 'zh-cn' = 'en', text = topology) {
   return answer.result;
 }
 
+/** Several tests read the same page. */
+const pages = new Map<string, string>();
+
 function overview(plan: string, language: 'en' | 'zh-cn' = 'en', text = topology): string {
-  const page = reportPage(reportData(text, { plan, language }));
+  const key = language + text + plan;
+  const page = pages.get(key) ?? reportPage(reportData(text, { plan, language }));
+  pages.set(key, page);
   return page.slice(page.indexOf('id="cluster-1-overview"'), page.indexOf('id="cluster-1-failures"'));
 }
 
@@ -65,7 +70,7 @@ describe('the overview', () => {
     assert.match(textOf(markup), /✓ Recovers within \d+ s\. The goal is 1 min/);
   });
 
-  it('gives the downtime that simulate gives', () => {
+  it('gives the downtime that simulate gives @all', () => {
     const [cluster] = reportData(topology, { plan: planOf(small), fail: 'zone=z1' }).clusters;
     assert.equal(cluster?.downtime?.ms, cluster?.simulations?.[0]?.client.recoveredMs?.mid);
     assert.match(firstScreenOf(overview(planOf(small))).figures[0] ?? '', /with \d+ s of downtime/);
@@ -143,14 +148,19 @@ describe('the overview', () => {
 });
 
 describe('the purchase request', () => {
-  for (const [name, plan, wanted] of [
+  for (const [name, plan, wanted, tier = ''] of [
     [
       'an order',
       planOf(growing, prices),
       /\| \*\*by day \d+\*\* \| 3 × TiKV node with 32 cores, 256 GiB and 2 TB: 1 in z1, 1 in z2 and 1 in z3 \| \+3,000 \|.*from 16,000 USD today to 19,000 in 1 year.*## Why.*6\.5 TB.*## Alternatives/s,
     ],
-    ['no price', planOf(growing), /1 in z3 \|\n.*The cost is unknown/s],
-    ['a disk speed', planOf('data: 7 TB, qps: 60k, growth: 0'), /Each TiKV disk needs [^`\n]* IOPS\./],
+    ['no price', planOf(growing), /1 in z3 \|\n.*The cost is unknown/s, ' @all'],
+    [
+      'a disk speed',
+      planOf('data: 7 TB, qps: 60k, growth: 0'),
+      /Each TiKV disk needs [^`\n]* IOPS\./,
+      ' @all',
+    ],
     [
       'nothing to buy',
       planOf(small, prices),
@@ -158,13 +168,13 @@ describe('the purchase request', () => {
     ],
     ['no workload', hardware, /^[^|]*Fill in data and qps(?!.*\| Order)/s],
   ] as const)
-    it(`says what it knows with ${name}`, () => {
+    it(`says what it knows with ${name}${tier}`, () => {
       const size = sized(plan);
       assert.match(purchaseRequest(size, 'en'), wanted);
     });
 
   for (const language of ['en', 'zh-cn'] as const)
-    it(`is the same behind the button and on the command line, in ${language}`, () => {
+    it(`is the same behind the button and on the command line, in ${language}${language === 'en' ? '' : ' @all'}`, () => {
       const plan = planOf(small, prices);
       const size = sized(plan, language);
       const request = escapeText(purchaseRequest(size, language));

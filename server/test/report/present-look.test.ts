@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
+import { once } from '#core/base/collections/remembered';
 import type { ReportData } from '#core/model/results/report';
 import { reportPage } from '#server/report/page';
 import { reportData, textOf, topologyText } from './fixture';
@@ -77,8 +78,9 @@ describe('the drawing of TiFlash with S3', () => {
   tables: [{ name: orders, rows: 1000000000, row: 500 B, tiflash: 2 }]
 hardware: { default: { cpu: 32, memory: 128 GiB, disk: 1 TB } }
 `;
-  const data = () =>
-    reportData(readFileSync('samples/disaggregated/topology.yaml', 'utf8'), { plan, fail: 'host=h1' });
+  const data = once(() =>
+    reportData(readFileSync('samples/disaggregated/topology.yaml', 'utf8'), { plan, fail: 'host=h1' }),
+  );
 
   it('tells Write and Compute Nodes apart, and fills neither with the data', () => {
     const made = data();

@@ -55,7 +55,7 @@ describe('the loss of a leader, simulated with Raft', () => {
     { survivors: 4, voters: 5, min: 7.1, p10: 8.5, p50: 10.1, p90: 12.9, p99: 15.5, max: 18.7 },
   ];
   for (const { survivors, voters, min, p10, p50, p90, p99, max } of published) {
-    it(`is spread as published for ${survivors} of ${voters} voters`, () => {
+    it(`is spread as published for ${survivors} of ${voters} voters${voters === 3 ? '' : ' @all'}`, () => {
       const awake = { ...settings, hibernateRegions: false };
       const played = times({ ...asleep, survivors, voters, settings: awake }, 2000);
       const near = (share: number, wanted: number, within = 0.35) => {

@@ -177,7 +177,11 @@ describe('the import of SHOW GLOBAL STATUS', () => {
         assert.doesNotMatch(JSON.stringify(answer), /PUBLIC KEY|MIIB|\.pem|OpenSSL|Buffer pool|270102/);
       });
 
-    const real = grown(valuesOf('mysql-8.4.2'), { Questions: 12_000_000_000, Uptime: 4_000_000 });
+    // Hundreds of counters are 0 and look alike, so only those that the load needs are kept.
+    const varied = Object.entries(valuesOf('mysql-8.4.2')).filter(
+      ([name, value]) => `${value}` !== '0' || name in before || name in peak,
+    );
+    const real = grown(Object.fromEntries(varied), { Questions: 12_000_000_000, Uptime: 4_000_000 });
     const oneLine = Object.fromEntries(
       Object.entries(real).map(([name, value]) => [name, `${value}`.replaceAll('\n', '')]),
     );

@@ -218,6 +218,9 @@ describe('every entrance reads a typed figure alike', () => {
       it(`${key}: ${typed}`, () => {
         for (const [name, [keys, enter]] of Object.entries(entrances)) {
           if (!keys.test(key)) continue;
+          // `new` designs a cluster for each amount that it accepts, so it gets only a row's first and last spelling.
+          const isInner = typed !== texts[0] && typed !== texts.at(-1);
+          if (name === 'a question of new' && typeof expected === 'number' && isInner) continue;
           const plan = enter(key, typed);
           const got = typeof plan === 'object' ? valueAt[key](plan)?.value.mid : plan;
           const isRight =

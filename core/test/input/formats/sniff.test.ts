@@ -14,8 +14,9 @@ describe('the quick check before parsing', () => {
     ]);
     texts.push({ path: 'a.yaml', text: readFileSync('samples/kubernetes/tidb-cluster.yaml', 'utf8') });
     const missed = texts.filter(({ path, text }) => {
+      if (mayBeOurs(path, text)) return false;
       const { kind } = readParsed(parseFile(path, text));
-      return kind !== 'none' && kind !== 'settings' && !mayBeOurs(path, text);
+      return kind !== 'none' && kind !== 'settings';
     });
     assert.deepEqual(missed, []);
     assert.ok(mayBeOurs('topology.plan.yaml', 'version: v8.5.0\n'));

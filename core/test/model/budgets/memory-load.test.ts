@@ -4,7 +4,7 @@ import { cached } from '#core/base/collections/maps';
 import { sum } from '#core/base/collections/sum';
 import { check } from '#core/check/check';
 import type { Component } from '#core/model/results/resource';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/command';
 
 const gib = 2 ** 30;
@@ -121,7 +121,7 @@ describe('what takes memory', () => {
     });
     // The highest load comes nearest to the limits that follow the machine's memory.
     const highest = { qps: 50_000, connections: 20_000, cdc: 20_000, tableCount: 50_000, rows: 1e9 };
-    fc.assert(property, { ...runs(4), examples: [[highest, 'connections']] });
+    fc.assert(property, { ...costlyRuns(4), examples: [[highest, 'connections']] });
   });
 });
 

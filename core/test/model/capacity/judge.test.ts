@@ -253,7 +253,7 @@ describe('the nodes to add', () => {
     assert.equal(new Set(counts).size, 1, counts.join());
   });
 
-  it('do not depend on the order of the stores', () => {
+  it('do not depend on the order of the stores @all', () => {
     const [topology, ...rest] = filesOf(
       { tikv: [3, 2, 2], first: 'disk: 2 TB' },
       `workload: { data: 10 TB }${zone}`,

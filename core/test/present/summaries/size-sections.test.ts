@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { once } from '#core/base/collections/remembered';
 import { comparisonSection } from '#core/present/summaries/size/lines';
 import { sizeSections } from '#core/present/summaries/size/sections';
 import { printEstimate } from '#core/present/summaries/size/topics/estimate';
@@ -28,15 +29,17 @@ function sized(stores: number, plan = '') {
 }
 
 describe('the sections of size', () => {
+  const twelveStores = once(() => sized(12));
+
   it('keep each topic together', () => {
-    const groups = sized(12).sections.flatMap(({ group }) => group ?? []);
+    const groups = twelveStores().sections.flatMap(({ group }) => group ?? []);
     const runs = groups.filter((group, index) => group !== groups[index - 1]);
     assert.deepEqual(runs.slice(0, 4), ['Nodes', 'Disks', 'Memory', 'CPU and load']);
     assert.equal(new Set(runs).size, runs.length);
   });
 
   it('give equal stores one row', () => {
-    const { text, lines } = sized(12);
+    const { text, lines } = twelveStores();
     assert.match(text, /^Disk \(each of 12 TiKV\) \| 2 TB /m);
     assert.match(text, /^Each of 12 TiKV \| [\d.]+ of 64 GiB /m);
     assert.equal(lines.filter((line) => line.includes('memory.blockCache')).length, 1);
@@ -44,14 +47,14 @@ describe('the sections of size', () => {
   });
 
   it('name every figure of the profile for --explain', () => {
-    const { result, text } = sized(12);
+    const { result, text } = twelveStores();
     const words = new Set(text.match(/\w+\.\w+/g));
     const unnamed = result.figures.filter(({ name }) => !name.includes('@') && !words.has(name));
     assert.deepEqual(unnamed, []);
   });
 
   it('show the textbook’s storage only with that profile', () => {
-    assert.doesNotMatch(sized(12).text, /19\.4 TB|textbook/);
+    assert.doesNotMatch(twelveStores().text, /19\.4 TB|textbook/);
     assert.match(sized(12, 'profile: textbook').text, /× 1\.8 = 19\.4 TB/);
   });
 

@@ -15,20 +15,30 @@ const onS3 = `tiflash_servers:
   - { host: x, config: { flash.disaggregated_mode: tiflash_compute, storage.s3.bucket: columns } }
 `;
 
-function summaryOf(plan: string, more = '', nodes = topology, extent: Extent = 'page') {
+function resultOf(plan: string, more: string, nodes: string) {
   const files = [
     { path: 'shop.yaml', text: nodes + more },
     { path: 'shop.plan.yaml', text: `${plan}\n` },
   ];
   const answer = size(files, { language: 'en' });
   assert.ok(answer.ok);
-  return sizeScreen(answer.result, extent);
+  return answer.result;
+}
+
+/** Several tests read the screens of one answer. */
+const results = new Map<string, ReturnType<typeof resultOf>>();
+
+function summaryOf(plan: string, more = '', nodes = topology, extent: Extent = 'page') {
+  const key = nodes + more + plan;
+  const result = results.get(key) ?? resultOf(plan, more, nodes);
+  results.set(key, result);
+  return sizeScreen(result, extent);
 }
 
 const wholeOf = (plan: string, more = '', nodes = topology) => summaryOf(plan, more, nodes, 'all');
 
 describe('the first screen of size', () => {
-  for (const [what, plan, more, cells] of [
+  for (const [what, plan, more, cells, tier = ''] of [
     [
       'all is known',
       `workload: { data: 2 TB }\n${hardware}`,
@@ -47,9 +57,10 @@ describe('the first screen of size', () => {
       `workload: { data: 5 TB }\n${hardware}`,
       cache,
       /^✕ 11\d % of 64 GiB needed, ✕ 8\d % of 2 TB, limit 55 %$/,
+      ' @all',
     ],
   ] as const) {
-    it(`has TiKV's memory and disk where ${what}`, () => {
+    it(`has TiKV's memory and disk where ${what}${tier}`, () => {
       const row = summaryOf(plan, more).table?.rows[0]?.map((cell) => toValue(cell).text);
       assert.match(row?.slice(-2).join(', ') ?? '', cells);
     });
@@ -57,18 +68,18 @@ describe('the first screen of size', () => {
 
   // Four disks of 2 TB may hold 3 × 2 TB × 74 % = 4.4 TB. Two TiDB of 16 cores serve about 9,000 QPS after a loss.
   // biome-ignore format: a table
-  for (const [workload, id, isShown] of [
+  for (const [workload, id, isShown, tier = ''] of [
     ['sizeOnDisk: 1 TB', 'limit', false],
     ['sizeOnDisk: 1 TB, qps: 500', 'limit', true],
     ['sizeOnDisk: 4.4 TB', 'headroom', true],
-    ['sizeOnDisk: 1 TB, qps: 500, growth: 50 %', 'limit', true],
+    ['sizeOnDisk: 1 TB, qps: 500, growth: 50 %', 'limit', true, ' @all'],
     ['sizeOnDisk: 1 TB', 'headroom', true],
-    ['sizeOnDisk: 5.5 TB', 'headroom', false],
+    ['sizeOnDisk: 5.5 TB', 'headroom', false, ' @all'],
     ['sizeOnDisk: 1 TB, qps: 500', 'query-cost', false],
     ['sizeOnDisk: 1 TB, qps: 8k', 'estimate', true],
-    ['sizeOnDisk: 5.5 TB, qps: 8k', 'query-cost', false],
+    ['sizeOnDisk: 5.5 TB, qps: 8k', 'query-cost', false, ' @all'],
   ] as const)
-    it(`${isShown ? 'has' : 'leaves to --all'} the statement ${id} for ${workload}`, () => {
+    it(`${isShown ? 'has' : 'leaves to --all'} the statement ${id} for ${workload}${tier}`, () => {
       const plan = `workload: { ${workload} }\n${hardware}`;
       const has = [wholeOf(plan), summaryOf(plan)].map((screen) => linesOf(screen).some((line) => line.id === id));
       assert.deepEqual(has, [true, isShown]);
@@ -90,13 +101,13 @@ describe('the first screen of size', () => {
 
   const monitoring = 'monitoring_servers: [{ host: m }]\n';
   // biome-ignore format: a table
-  for (const [what, plan, roles, disks] of [
+  for (const [what, plan, roles, disks, tier = ''] of [
     ['all disks are large enough', hardware, 'TiKV TiDB PD', 'TiKV'],
     ['the disk of PD is too small', hardware.replace('{', '{ pd: { disk: 1 GB },'), 'TiKV TiDB PD', 'TiKV PD'],
-    ['the disk of monitoring is too small', hardware.replace('{', '{ monitoring: { disk: 10 GB },'), 'TiKV TiDB PD Monitoring', 'TiKV Monitoring'],
+    ['the disk of monitoring is too small', hardware.replace('{', '{ monitoring: { disk: 10 GB },'), 'TiKV TiDB PD Monitoring', 'TiKV Monitoring', ' @all'],
     ['a total adds up the costs', `${hardware}\nprices: { list: aws }`, 'TiKV TiDB PD Monitoring Total', 'TiKV'],
   ] as const)
-    it(`has the rows ${roles} and the disks of ${disks} if ${what}`, () => {
+    it(`has the rows ${roles} and the disks of ${disks} if ${what}${tier}`, () => {
       const loaded = `workload: { data: 1 TB, qps: 500 }\n${plan}`;
       const [first, whole] = [summaryOf(loaded, monitoring), wholeOf(loaded, monitoring)];
       const namesIn = ({ table }: typeof whole, index: number) =>

@@ -9,6 +9,8 @@ describe('the tour of `npm start`', () => {
   const { scripts }: { scripts: { start: string } } = JSON.parse(readFileSync('package.json', 'utf8'));
   const start = scripts.start.slice(scripts.start.indexOf(' demo ') + 1);
   let cwd: string;
+  /** The output of the tour, once a test has run it. */
+  let shown: string | undefined;
   const run = (line: string) => runInProcess({ args: line.split(' '), cwd, env: {} });
   const read = (path: string) => readFileSync(join(cwd, path), 'utf8');
 
@@ -21,6 +23,7 @@ describe('the tour of `npm start`', () => {
 
   it('shows a mistake, the loss of a zone before and after its fix, and the size, and changes no file', async () => {
     const { code, out, err } = await run(start);
+    shown = out;
     assert.deepEqual({ code, err }, { code: 0, err: '' });
     assert.match(out, /1\. A mistake\n.*config\/unknown-key.*✕ Losing one zone.*\n2\. /s);
     assert.match(
@@ -43,8 +46,9 @@ describe('the tour of `npm start`', () => {
     assert.equal(read(topology), readFileSync(topology, 'utf8'));
   });
 
-  it('shows the answers of the commands that it names', async () => {
-    const steps = (await run(start)).out.split(/^(?:\d\. |Try it ).*\n/m).slice(1, -1);
+  it('shows the answers of the commands that it names @all', async () => {
+    shown ??= (await run(start)).out;
+    const steps = shown.split(/^(?:\d\. |Try it ).*\n/m).slice(1, -1);
     assert.equal(steps.length, 5);
     for (const step of steps) {
       const [command = '', ...lines] = step.trimEnd().split('\n');

@@ -68,7 +68,7 @@ describe('a key in the wrong place of a plan file', () => {
     it(`is told its place: ${text}`, () =>
       assert.ok(problemsIn(text).join().includes(place), problemsIn(text).join()));
 
-  it('is told a place, whichever key it is', () => {
+  it('is told a place, whichever key it is @all', () => {
     const untold = planKeys.filter(({ path }) => {
       const name = /\w+$/.exec(path)?.[0];
       const section = path.startsWith('backups') ? 'network' : 'backups';

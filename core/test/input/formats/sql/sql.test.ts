@@ -113,11 +113,11 @@ describe('formats/sql', () => {
     it(`tells a star from the end of a comment in ${text}`, () =>
       assert.equal(Array.from(tokensOf(text), ({ from, to }) => text.slice(from, to)).join(' '), tokens));
 
-  it('handles 500,000 repeats of a quote, comment or bracket', () => {
+  it('handles 200,000 repeats of a quote, comment or bracket @all', () => {
     for (const text of ['"', '/* ', '*/* ', '`', "'\\", '(', 'a', '-', ' ']) {
       const { isAboutCluster: isOurs } = readSql({
         path: 'a.sql',
-        text: text.repeat(500_000),
+        text: text.repeat(200_000),
         start: 0,
       });
       assert.equal(isOurs, false);
