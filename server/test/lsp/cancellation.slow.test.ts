@@ -79,7 +79,7 @@ describe('language server: an editor that refuses the server’s own requests', 
     'workspace/inlayHint/refresh',
     'workspace/diagnostic/refresh',
   ]) {
-    it(`still gets diagnostics after it has refused ${method}`, async () => {
+    it(`still gets diagnostics after it has refused ${method}${/inlayHint|diagnostic/.test(method) ? ' @all' : ''}`, async () => {
       const client = LanguageClient.spawn({
         pull: true,
         capabilities: {

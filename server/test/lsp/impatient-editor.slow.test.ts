@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
 import { CancellationTokenSource } from 'vscode-jsonrpc/node';
-import { runs } from '../../../tools/mocha/runs';
+import { costlyRuns } from '../../../tools/mocha/runs';
 import { LanguageClient } from './language-client';
 
 const sample = (name: string) => readFileSync(`samples/three-zones/${name}`, 'utf8');
@@ -56,6 +56,24 @@ const act = fc.record({
   cancelAfterMs: fc.option(delayMs, { freq: 2 }),
   pauseMs: delayMs,
 });
+
+type Act = typeof act extends fc.Arbitrary<infer Drawn> ? Drawn : never;
+
+/** Each kind of act interrupts a request, and every request is cancelled once. */
+const hastyActs: Act[] = [
+  ...(['type', 'break', 'break', 'change on disk', 'close', 'reopen'] as const).flatMap((kind) =>
+    (['ask', kind] as const).map(
+      (one): Act => ({
+        document: uri,
+        kind: one,
+        request: ['textDocument/codeLens'],
+        cancelAfterMs: null,
+        pauseMs: 0,
+      }),
+    ),
+  ),
+  ...requests.map((request): Act => ({ document: uri, kind: 'ask', request, cancelAfterMs: 0, pauseMs: 1 })),
+];
 
 /** Sends a request as an editor does, which also resolves the lenses. A cancelled request counts as answered. */
 async function ask(client: LanguageClient, method: string, params: object, cancelAfterMs: number | null) {
@@ -111,6 +129,6 @@ describe('language server: an impatient editor', () => {
           await client.stop();
         }
       }),
-      { ...runs(20, 2), endOnFailure: true },
+      { ...costlyRuns(20, 2), examples: [[hastyActs, 1]], endOnFailure: true },
     ));
 });

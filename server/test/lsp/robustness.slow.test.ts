@@ -62,7 +62,7 @@ describe('language server: robustness', () => {
   });
 
   for (const [what, text] of Object.entries(garbage)) {
-    it(`bears ${what}`, async () => {
+    it(`bears ${what}${['an alias bomb', 'conflict markers'].includes(what) ? ' @all' : ''}`, async () => {
       const uri = client.open(text, `${what}.yaml`);
       for (const [method, more] of questions) await client.ask(method, uri, more);
       client.edit(uri, { start: { line: 0, character: 0 }, end: { line: 0, character: 0 } }, '# x\n');

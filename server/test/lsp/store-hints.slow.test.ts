@@ -14,12 +14,12 @@ describe('an odd store in the editor', () => {
   });
   after(() => client.stop());
 
-  for (const [recording, expected, drawsDisk] of [
+  for (const [recording, expected, drawsDisk, tag = ''] of [
     ['healthy-even-1', /^$/, false],
-    ['evict-leader-1', /^- .*host: .* ▲ a forgotten evict-leader-scheduler$/, false],
+    ['evict-leader-1', /^- .*host: .* ▲ a forgotten evict-leader-scheduler$/, false, ' @all'],
     ['compression-1', /^- .*host: .* ▲ is .* full.*: data that compresses worse$/, true],
   ] as const)
-    it(`shows what was planted in ${recording}`, async () => {
+    it(`shows what was planted in ${recording}${tag}`, async () => {
       const path = resolve('server/test/acceptance/why', recording, 'topology.yaml');
       const text = readFileSync(path, 'utf8');
       const uri = client.openAt(pathToFileURL(path).href, text);

@@ -50,7 +50,7 @@ describe('language server: a file without PD', () => {
       // Two stores fail, and so does the TiDB of their subnet.
       const failed = () => answer.lines.filter(({ state }) => state === 'failed').length;
       if (isCluster) assert.equal(failed(), text === withoutPd ? 3 : 2);
-      else assert.match(answer.problem ?? '', /only adds nodes to a cluster.*base=FILE/);
+      else assert.match(answer.problem ?? '', /base=FILE/);
     });
   }
 

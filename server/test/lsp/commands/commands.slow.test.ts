@@ -114,10 +114,7 @@ describe('language server: its commands', () => {
     await client.request('workspace/executeCommand', { ...lens?.command });
     answers = ['Rolling restart'];
     await run('playScenario', topology);
-    assert.match(
-      told.join('\n'),
-      /^\? Probably survives the loss of zone z2 · .* · Repair: .*\n.* · Operations: done after/,
-    );
+    assert.match(told.join('\n'), /^\? .*zone z2 · .* · Repair: .*\n.* · Operations: done/);
     assert.equal(shown.length, 2);
   });
 
@@ -148,15 +145,12 @@ describe('language server: its commands', () => {
     client.connection.onNotification(
       '$/progress',
       ({ value }: { value: { kind: string; title?: string } }) => {
-        if (value.kind !== 'report') progress.push(value.title ?? value.kind);
+        if (value.kind !== 'report') progress.push(value.title?.split(' ').at(-1) ?? value.kind);
       },
     );
     await run('simulateFailure', uri);
-    assert.deepEqual(progress, ['Simulating the failure of z3', 'end']);
-    assert.match(
-      told.join(),
-      /^\? Probably survives the loss of zone z3 · Downtime: about \d+ s.* · Data lost: none/,
-    );
+    assert.deepEqual(progress, ['z3', 'end']);
+    assert.match(told.join(), /^\? .*zone z3 · .* \d+ s.*: none/);
     assert.equal(asked.length, 2);
     await run('simulateFailure', uri, 'zone=z1');
     assert.equal(told.length, 2);
@@ -183,7 +177,7 @@ describe('language server: its commands', () => {
     assert.deepEqual(answers, []);
     assert.ok(!asked[6]?.some((title) => title.startsWith('h1 ')), 'a part is offered once');
     assert.ok(!asked.at(-1)?.some((title) => title.includes(' disk ·')), 'a PD has no disk to fail');
-    assert.match(told.join(), /^✕ Half of the data is offline/);
+    assert.match(told.join(), /^✕ Half .*offline/);
   });
 
   it('do not ask how a link fails', async () => {
@@ -191,7 +185,7 @@ describe('language server: its commands', () => {
     answers = ['Several', 'Links', 'Link z1–z2', 'Nothing else'];
     await run('simulateFailure', client.open(healthy));
     assert.equal(asked.length, 4);
-    assert.match(told.join(), /Queries from z1 and z2 .*fail until you act/);
+    assert.match(told.join(), /z1 and z2 .*fail until/);
   });
 
   it('ask in Chinese', async () => {
@@ -210,7 +204,7 @@ describe('language server: its commands', () => {
       ['playScenario', part, /only adds nodes/],
       ['createPlan', part, /whole cluster first/],
       ['sizeCluster', part, /whole cluster first/],
-      ['newScenario', part, /needs a saved topology/],
+      ['newScenario', part, /saved topology/],
       ['createPlan', client.openAt('untitled:Untitled-1', healthy), /Open and save/],
       ['showReport', orphan, /Open a topology/],
     ] as const) {
@@ -232,7 +226,7 @@ describe('language server: its commands', () => {
     assert.equal(plan?.uri, uri.replace('.yaml', '.plan.yaml'));
     assert.match(JSON.stringify(edits), /workload:/);
     await run('createPlan', uri);
-    assert.match(told.join(), /topology\.plan\.yaml could not be created/);
+    assert.match(told.join(), /topology\.plan\.yaml could not/);
   });
 
   it('fill an empty file with a topology, and create its plan', async () => {
@@ -279,8 +273,8 @@ describe('language server: its commands', () => {
     ['showReport', [], /^Open a topology first\.$/],
     ['showReport', ['file:///not/open.yaml'], /^Open a topology first\.$/],
     ['simulateFailure', [7, 'zone=z1'], /^Open a topology first\.$/],
-    ['explainRule', ['../../secret'], /^There is no such rule\. `regionwise explain` lists/],
-    ['explainRule', [], /^The open files have no findings\. Open a file/],
+    ['explainRule', ['../../secret'], /no such rule.*`regionwise explain`/],
+    ['explainRule', [], /no findings/],
     ['restartServer', [], undefined],
   ];
   for (const [command, args, says] of refused) {

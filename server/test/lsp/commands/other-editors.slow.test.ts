@@ -52,7 +52,8 @@ describe('language server: editors without our extension', () => {
   });
 
   for (const [name, capabilities] of Object.entries(editors)) {
-    it(`${name} fails a machine or its zone from its line, and gets one message with the verdict first`, async () => {
+    const tag = name === 'Eglot' ? ' @all' : '';
+    it(`${name} fails a machine or its zone from its line, and gets one message with the verdict first${tag}`, async () => {
       await start(capabilities);
       const uri = client.open(healthy);
       const actions = (await invokedAt(uri, '10.1.2.11')).filter(({ title }) => title.startsWith('Simulate'));
@@ -71,7 +72,7 @@ describe('language server: editors without our extension', () => {
       assert.deepEqual(await client.actionsAt(uri, '10.1.2.11'), []);
     });
 
-    it(`${name} plans the maintenance of a machine from its line, and gets a page with the commands`, async () => {
+    it(`${name} plans the maintenance of a machine from its line, and gets a page with the commands${tag}`, async () => {
       await start(capabilities);
       const actions = await invokedAt(client.open(healthy), '10.1.2.11');
       const { command } = actions.find(({ title }) => title === 'Plan maintenance: 10.1.2.11') ?? {};

@@ -41,9 +41,9 @@ describe('language server: diagnostics', () => {
   });
 
   it('shows the first screen of a long file before the rest', async () => {
-    const stores = Array.from(
-      { length: 400 },
-      (_, n) => `  - host: 10.2.${n >> 7}.${n & 127}\n    port: 20160\n`,
+    // Stores that are commented out make the file long without making the cluster large.
+    const stores = Array.from({ length: 400 }, (_, n) =>
+      `  - host: 10.2.${n >> 7}.${n & 127}\n    port: 20160\n`.replace(/^ /gm, n % 21 === 0 ? ' ' : '#'),
     );
     const uri = client.open(`${misspelt}${stores.join('')}    prot: 20161\n`);
     const whole = ['11:4-8 error tiup/unknown-field', '832:4-8 error tiup/unknown-field'];

@@ -134,7 +134,7 @@ describe('language server: closed files on a disk', () => {
   });
 
   for (const [name, encode, isMarked] of encodings) {
-    it(`are read as the command line reads them: a plan and a dump in ${name}`, async () => {
+    it(`are read as the command line reads them: a plan and a dump in ${name}${name.includes('BE') ? ' @all' : ''}`, async () => {
       desk.write({ [plan]: encode(planText) });
       assert.match((await lensTitles(open()))[0] ?? '', /^✓/);
       assert.match(desk.run(['survive', 'topology.yaml']).out, /^✓/);
@@ -163,10 +163,7 @@ describe('language server: closed files on a disk', () => {
           .catch(String),
       ]);
       for (const answer of answers)
-        assert.match(
-          JSON.stringify(answer),
-          isMarked ? /"newText"/ : /plan\.yaml was not changed, because it is not in UTF-8/,
-        );
+        assert.match(JSON.stringify(answer), isMarked ? /"newText"/ : /plan\.yaml was not .*UTF-8/);
     });
   }
 });

@@ -49,7 +49,7 @@ describe('an edit of the server', () => {
     ['file:///%E7%94%9F%E4%BA%A7/a%20b', 'file:///w/x/a%20b'],
     ['file://one/ops/tidb', 'file://two/ops/tidb'],
   ])
-    it(`stays in its own folder among ${folders}`, async () => {
+    it(`stays in its own folder among ${folders}${folders.join().includes('%') ? ' @all' : ''}`, async () => {
       const client = await LanguageClient.ready({ folders, files: new Map() });
       const uris = folders.map((folder) => client.openAt(`${folder}/topology.yaml`, faulty));
       for (const uri of uris) {

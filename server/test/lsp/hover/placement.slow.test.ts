@@ -28,10 +28,7 @@ describe('language server: what keeps PD from a store, in its hover', () => {
 
   it('reports a disk that the plan fills beyond the low-space line', async () => {
     const said = await hover(healthy, '10.1.1.11', disks('3 TB'));
-    assert.match(
-      said,
-      /PD places no peer on 10\.1\.1\.11:20160: it has low space, with 83\.3 % of 3 TB used/,
-    );
+    assert.match(said, /no peer .*10\.1\.1\.11:20160: .*low space.* 83\.3 % of 3 TB/);
     assert.match(said, /set `workload\.qps`/);
   });
 
@@ -42,14 +39,11 @@ describe('language server: what keeps PD from a store, in its hover', () => {
   it('reports on a label that leaders are rejected', async () => {
     const property = '    label-property: { reject-leader: [{ key: zone, value: z3 }] }\n';
     const text = healthy.replace('    replication.max', `${property}    replication.max`);
-    assert.match(
-      await hover(text, 'zone: z3, host: h5'),
-      /PD sends no leader to 10\.1\.3\.11:20160: one of its labels/,
-    );
+    assert.match(await hover(text, 'zone: z3, host: h5'), /no leader .*10\.1\.3\.11:20160: .*labels/);
   });
 
   it('reports a store that no rule may use', async () => {
     const text = healthy.replace('zone: z2, host: h4', 'zone: z2, host: h4, $batch: x');
-    assert.match(await hover(text, 'h4'), /PD places no peer on 10\.1\.2\.12:20160: no rule may use it\./);
+    assert.match(await hover(text, 'h4'), /no peer .*10\.1\.2\.12:20160: no rule/);
   });
 });

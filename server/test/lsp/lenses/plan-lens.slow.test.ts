@@ -77,8 +77,8 @@ describe('language server: the lenses of a plan', () => {
 
   it('have no ✓ above a finding about the reserve or about growth', async () => {
     const rows = [
-      ['data: 1.93 TB', /^objectives: ▲ After a failure, z1 needs [\d.]+ % of its disk space$/],
-      ['data: 1 TB, growth: 200 %/year', /^objectives: ▲ Enough today, but capacity runs short$/],
+      ['data: 1.93 TB', /^objectives: ▲ .*z1 needs [\d.]+ % .*disk/],
+      ['data: 1 TB, growth: 200 %/year', /^objectives: ▲ Enough today/],
       ['data: 1 TB', /^objectives: ✓ /],
     ] as const;
     for (const [workload, expected] of rows) {
@@ -169,7 +169,7 @@ describe('language server: the lenses of a plan', () => {
     const rows: readonly (readonly [what: string, said: RegExp])[] = [
       ['data:', /^Here: 1\.5 TB in all replicas, 733 GB \(.*\) on the disks, 122 GB \(.*\) on each TiKV/],
       ['qps:', /^Here: needs 3 \(2–3\) TiDB, 50\.1 % \(.*\) of what the TiDB servers carry/],
-      ['survive', /^✓ Survives the loss of any one host$/],
+      ['survive', /^✓ .* host$/],
       ['p99', /^✕ p99 of about .*, wanted 5 ms$/],
       ['10.1.1.1', /^Runs pd 10\.1\.1\.1:2379\.$/],
       ['workload', /^Unknown, and therefore assumed:\n- (.*\n)*- Headroom of 20 % is assumed\./],

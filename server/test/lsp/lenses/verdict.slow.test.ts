@@ -102,7 +102,7 @@ tikv_servers: [${each('{ host: 10.0.#.1, config: { server.labels: { zone: z#, ho
   const rows = [
     ['2 min', /^✓ Survives a zone$/],
     // This is more than an election and its retries take, so only a simulation shows that it is missed.
-    ['33 s', /^✕ Recovery takes up to \d+ s$/],
+    ['33 s', /^✕ Recovery .* \d+ s$/],
   ] as const;
   const pairs = [
     ['data: 1 TB', /^✓ Survives a zone$/, /^Enough capacity$/, 'capacity', 'failures'],
@@ -150,7 +150,7 @@ tikv_servers: [${each('{ host: 10.0.#.1, config: { server.labels: { zone: z#, ho
       await client.stop();
     });
 
-    it(`rto ${rto}: the lens has no ✓ before the simulation has ended`, async () => {
+    it(`rto ${rto}: the lens has no ✓ before the simulation has ended${rto === '2 min' ? ' @all' : ''}`, async () => {
       const { client, title } = await opened(rto, true);
       const refreshed = new Promise<void>((resolve) =>
         client.connection.onRequest('workspace/codeLens/refresh', () => resolve()),

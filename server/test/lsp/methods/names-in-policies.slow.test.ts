@@ -106,7 +106,7 @@ describe('language server: names in rules and policies', () => {
       'two topologies stand beside a policy that names none',
       () => files.set('file:///c/other.yaml', healthy),
       'z1',
-      /^policies\.sql uses “z1” too, and it is not known for which cluster/,
+      /^policies\.sql .*“z1”.*which cluster/,
       /不清楚它对应哪个集群/,
     ],
     [
@@ -120,7 +120,7 @@ describe('language server: names in rules and policies', () => {
       'letters are escaped',
       () => files.set('file:///c/rules.json', rules.replace('"z1"', '"\\u007a1"')),
       'z1',
-      /^“z1” on line 4 of rules\.json cannot be renamed/,
+      /^“z1” on line 4 of rules\.json/,
       /rules\.json 第 4 行/,
     ],
     [
@@ -134,7 +134,7 @@ describe('language server: names in rules and policies', () => {
         files.delete('file:///c/rules.json');
       },
       'region, host',
-      /^“region” on line 1 of policies\.sql cannot be renamed/,
+      /^“region” on line 1 of policies\.sql/,
       /policies\.sql 第 1 行/,
     ],
   ];
@@ -165,7 +165,7 @@ describe('language server: names in rules and policies', () => {
   it('are not renamed if TiFlash sets them', async () => {
     files.set('file:///c/rules.json', rules.replaceAll('"zone"', '"engine"').replace('"z1"', '"tiflash"'));
     await assert.rejects(rename(open('rules.json'), 'tiflash', 'x'), {
-      message: /TiFlash sets the label “engine”/,
+      message: /TiFlash .*“engine”/,
     });
   });
 });

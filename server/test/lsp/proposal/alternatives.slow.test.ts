@@ -102,9 +102,9 @@ describe('language server: alternatives and the proposal', () => {
       ['add 1 tidb zone=z1', 'add 1 tidb zone=z2', 'remove machine=new-tidb-1.invalid'],
       ['add 1 tidb zone=z2'],
     ],
-    [['add 2 tikv zone=z4', 'remove zone=z4'], []],
+    [['add 2 tikv zone=z4', 'remove zone=z4'], [], ' @all'],
     [['add 1 tikv zone=z1', 'remove machine=10.0.1.1'], undefined],
-    [['add 2 tikv zone=z4', 'remove zone=z3'], undefined],
+    [['add 2 tikv zone=z4', 'remove zone=z3'], undefined, ' @all'],
     [['move machine=10.0.1.1 zone=z2', 'move machine=new-tikv-1.invalid zone=z1'], []],
     [
       ['move machine=10.0.1.1 zone=z2', 'move machine=new-tikv-1.invalid zone=z3'],
@@ -115,8 +115,8 @@ describe('language server: alternatives and the proposal', () => {
       undefined,
     ],
   ] as const;
-  for (const [edits, expected] of cancellations)
-    it(`shortens [${edits}] to [${expected ?? edits}]`, async () => {
+  for (const [edits, expected, tag = ''] of cancellations)
+    it(`shortens [${edits}] to [${expected ?? edits}]${tag}`, async () => {
       const [, json = '{}'] = /data-shortened="([^"]*)"/.exec(await tab(edits.join('\n'))) ?? [];
       assert.deepEqual(JSON.parse(json.replace(/&quot;|&#34;/g, '"')).to, expected);
     });
@@ -124,7 +124,7 @@ describe('language server: alternatives and the proposal', () => {
   it('says why the report cannot show a proposal', async () => {
     const proposal = { wanted: { 'tiflash-write': '2' } };
     const { html } = await client.request<{ html: string }>('regionwise/report', { uri, proposal });
-    assert.match(html, /the proposal cannot be shown\. The cluster has no value “tiflash-write”/);
+    assert.match(html, /proposal cannot .*“tiflash-write”/);
   });
 
   it('saves a page with a verdict for each option, and names hardware at the old price', async () => {
@@ -137,7 +137,7 @@ describe('language server: alternatives and the proposal', () => {
     const answer = await client.request<ReportActionAnswer>('regionwise/reportAction', { uri, action });
     const text = 'page' in answer ? textOf(answer.page.html) : '';
     assert.match(text, /✓ ?Alternative 1 .*✓ ?Proposal .*Today Save as SVG/);
-    assert.match(text, /(?<!, )Proposal: The new hardware is priced like today’s/);
+    assert.match(text, /(?<!, )Proposal: [^.]*priced like/);
   });
 
   it('fails a proposal, and draws nothing on today’s lines', async () => {
@@ -146,7 +146,7 @@ describe('language server: alternatives and the proposal', () => {
     // Four of six PD members are then in z1.
     const proposed = await simulate({ wanted: { edits: 'add 3 pd zone=z1' } });
     assert.deepEqual([proposed.ok, proposed.lines], [false, []]);
-    assert.match(textOf(proposed.html), /This is the proposal: Add 3 PD machines in z1/);
+    assert.match(textOf(proposed.html), /proposal: Add 3 PD .{0,12}z1/);
     assert.equal((await simulate()).ok, true);
   });
 });

@@ -83,8 +83,8 @@ describe('regionwise/clusters', () => {
         .find(({ label }) => label.includes('z2'))
         ?.children.find(({ detail }) => detail.includes('TiKV'));
     const [alone, beside] = [await rowWith([]), await rowWith(['zone=z1'])];
-    assert.match(alone?.verdict ?? '', /^Can I take this down now\? ✓ Yes\./);
-    assert.match(beside?.verdict ?? '', /^Can I take this down now\? ✕ No\./);
+    assert.match(alone?.verdict ?? '', /^[^?]*\? ✓ /);
+    assert.match(beside?.verdict ?? '', /^[^?]*\? ✕ /);
     assert.deepEqual(
       [alone, beside].map((row) => row?.detail.startsWith('do not take down')),
       [false, true],

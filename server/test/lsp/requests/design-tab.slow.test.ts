@@ -47,17 +47,17 @@ describe('language server: the tab Design and Refactor', () => {
   });
 
   // biome-ignore format: a table
-  for (const [edits, said] of [
-    [[], /survives the loss of any zone, but not of two machines.*any zone with 3 replicas.*Machines 13 with 6 TiKV/],
+  for (const [edits, said, tag = ''] of [
+    [[], /any zone, but .*two machines.*any zone .*3 replicas.*Machines 13 .*6 TiKV/],
     [['add 3 tikv'], /any zone same as today.*Machines 16 today: 13/],
-    [['layout two-cities far=z3'], /of region west, but not of east.*any 2 machines today: any 1.*you need a third one\. Try three regions/],
-    [['set workload.zone=z1', 'layout three-regions'], /any region today: any zone.*With the leaders in z1, a write waits 31 ms\..*Propose this/],
+    [['layout two-cities far=z3'], /region west, but .*east.*any 2 machines today: any 1.*three regions/],
+    [['set workload.zone=z1', 'layout three-regions'], /any region today: any zone.*in z1, .* 31 ms.*Propose/, ' @all'],
     [['remove zone=z3'], /nothing today: any zone.*Try three zones/],
     [[1, 2, 3].map((z) => `place machine=10.0.${z}.101 zone=z${z}`), /in full Where the machines are Today/],
   ] as const)
-    it(`leads with what is survived after [${edits}]`, async () => assert.match(await shown(open(), edits), said));
+    it(`leads with what is survived after [${edits}]${tag}`, async () => assert.match(await shown(open(), edits), said));
 
-  it('makes the edits again on a new text, and marks the one that no longer fits', async () => {
+  it('makes the edits again on a new text, and marks the one that no longer fits @all', async () => {
     const uri = open();
     const edits = ['remove machine=10.0.1.1', 'add 1 tidb'];
     assert.match(await shown(uri, edits), /6, 3, 3 5, 4, 3/);
@@ -65,7 +65,7 @@ describe('language server: the tab Design and Refactor', () => {
     assert.match(await shown(uri, edits), /“Remove 10\.0\.1\.1” is left out.*6, 3, 3 6, 4, 3/);
   });
 
-  it('shows up to three alternatives beside today, and keeps no fourth', async () => {
+  it('shows up to three alternatives beside today, and keeps no fourth @all', async () => {
     const uri = open();
     const folder = uri.replace(/\.yaml$/, '.alternatives');
     assert.match(JSON.stringify(await act(uri, 'keep')), /topology\.alternatives\/list\.json/);
@@ -79,7 +79,7 @@ describe('language server: the tab Design and Refactor', () => {
 
   for (const [kind, name, content] of [
     ['page', 'topology-options.html', /6, 3, 3 9, 3, 3/],
-    ['report', 'topology-report.html', /Survives the loss of any one zone/],
+    ['report', 'topology-report.html', /Survives .{0,24}zone/],
   ] as const)
     it(`returns ${name} to save`, async () => {
       const answer = await act(open(), kind);
@@ -90,12 +90,18 @@ describe('language server: the tab Design and Refactor', () => {
 
   const questions = [
     ['10.0.1.1\n', 'Say where this machine is…', 'z7', /z7/],
-    ['tikv_servers', 'Replace the TiKV machines…', 'count=3 disk=4TB', /new-tikv-3\.invalid.*4 TB/],
+    ['tikv_servers', 'Replace the TiKV machines…', 'count=3 disk=4TB', /new-tikv-3\.invalid.*4 TB/, ' @all'],
     ['tidb_servers', 'Remove several TiDB…', 'two', /^\{"message"/],
-    ['tikv_servers', 'Run TiFlash on S3…', 'bucket=lake endpoint=http://minio:9000', /tiflash_write/],
+    [
+      'tikv_servers',
+      'Run TiFlash on S3…',
+      'bucket=lake endpoint=http://minio:9000',
+      /tiflash_write/,
+      ' @all',
+    ],
   ] as const;
-  for (const [line, title, typed, expected] of questions)
-    it(`asks for the values of “${title}”`, async () => {
+  for (const [line, title, typed, expected, tag = ''] of questions)
+    it(`asks for the values of “${title}”${tag}`, async () => {
       const uri = open();
       const actions = await client.actionsAt(uri, line, ['refactor']);
       const question: EditQuestion = actions.find((one) => one.title === title)?.command?.arguments?.[0];
@@ -111,12 +117,12 @@ describe('language server: the tab Design and Refactor', () => {
 
   const refactorings = [
     ['10.0.1.1\n', 'Replace this machine with an identical one', 6, /10\.0\.1\.1\n/],
-    ['10.0.1.1\n', 'Move this machine to z2', 6, /10\.0\.1\.1\n/],
+    ['10.0.1.1\n', 'Move this machine to z2', 6, /10\.0\.1\.1\n/, ' @all'],
     ['10.0.1.1\n', 'Remove this machine', 5, /10\.0\.1\.1\n/],
     ['replication.isolation-level', 'Keep 5 replicas', 6, /isolation-level: zone/],
   ] as const;
-  for (const [line, title, stores, gone] of refactorings)
-    it(`offers “${title}” on its line`, async () => {
+  for (const [line, title, stores, gone, tag = ''] of refactorings)
+    it(`offers “${title}” on its line${tag}`, async () => {
       const uri = open();
       const actions = await client.actionsAt(uri, line, ['refactor']);
       const action = actions.find((one) => one.title === title);

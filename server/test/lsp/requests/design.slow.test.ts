@@ -84,7 +84,7 @@ describe('language server: designs', () => {
     const budget = `${plan}  budget: 9000 USD/month\n`;
     const { html, designs } = await client.request<DesignPage>(designRequest, { plan: budget, inputs: {} });
     assert.deepEqual(designs, []);
-    assert.match(html, /role="switch".*role="status".*A budget needs prices/s);
+    assert.match(html, /role="switch".*role="status".*budget .*prices/s);
   });
 
   it('ends a search that is cancelled', async () => {
@@ -104,7 +104,7 @@ describe('language server: designs', () => {
     const none = await search(`${plan}sites: [{ zone: a }, { zone: b }]\n`);
     assert.ok('html' in none);
     assert.deepEqual(none.designs, []);
-    assert.match(none.html, /No design meets the requirements.*With three zones/s);
+    assert.match(none.html, /No design.*three zones/s);
   });
 
   it('offers Design… in a plan without a topology at once, and the cost of an objective later', async () => {

@@ -101,16 +101,20 @@ describe('language server: the quarterly review', () => {
     assert.match(textOf(answer.page.html), /contradicts your.*Expected Found.*5\.7 TB 6 TB.*2 GB 12 GB/);
     assert.match(
       textOf(answer.review ?? ''),
-      /grew faster than expected.*contradicts your.*Expected Found.*5\.7 TB 6 TB.*2 GB 12 GB/,
+      /faster.*contradicts your.*Expected Found.*5\.7 TB 6 TB.*2 GB 12 GB/,
     );
-    const report = await client.request<{ html: string }>('regionwise/report', { uri });
-    assert.ok(report.html.includes(`${reviewSlot}</div>`));
     const history = 'file:///shop/state/history.csv';
     files.set(history, answer.files[1]?.text ?? '');
     await client.connection.sendNotification('workspace/didChangeWatchedFiles', {
       changes: [{ uri: history, type: 1 }],
     });
     assert.match(await tab(), /<path class="measured"/);
+  });
+
+  it('has a place for the review in the report', async () => {
+    const bare = client.openAt('file:///small/prod.yaml', topologyText(3, 1));
+    const report = await client.request<{ html: string }>('regionwise/report', { uri: bare });
+    assert.ok(report.html.includes(`${reviewSlot}</div>`));
   });
 
   it('refuses a file by its name, and one that would make another cluster', async () => {

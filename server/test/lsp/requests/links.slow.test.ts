@@ -23,14 +23,14 @@ describe('language server: links as failures', () => {
   const partsOf = async (uri: string) =>
     (await client.request<MenuAnswer>('regionwise/domains', { uri })).menu?.parts ?? [];
 
-  for (const [sample, count, first] of [
+  for (const [sample, count, first, tag = ''] of [
     ['six-stores/topology.yaml', 0, undefined],
     ['three-zones/topology.yaml', 3, 'Link z1–z2'],
     ['three-cities/topology.yaml', 3, 'Link east–north'],
-    ['dr-primary/topology.yaml', 1, 'Link east–west'],
-    ['kubernetes/tidb-cluster.yaml', 3, 'Link zone-a – zone-b'],
+    ['dr-primary/topology.yaml', 1, 'Link east–west', ' @all'],
+    ['kubernetes/tidb-cluster.yaml', 3, 'Link zone-a – zone-b', ' @all'],
   ] as const)
-    it(`lists ${count} links of ${sample}, and each can be cut`, async () => {
+    it(`lists ${count} links of ${sample}, and each can be cut${tag}`, async () => {
       const uri = open(sample);
       const links = (await partsOf(uri)).filter(({ group }) => group === 'Links');
       for (const { path } of links) {
@@ -104,8 +104,8 @@ describe('language server: links as failures', () => {
           position: { line, character: 17 },
         }),
       );
-    assert.match(await hoverAt(3), /This link joins z1 with z2/);
-    assert.match(await hoverAt(8), /Links of this cluster: link.{1,3}z1:z2/);
+    assert.match(await hoverAt(3), /z1 with z2/);
+    assert.match(await hoverAt(8), /: link.{1,3}z1:z2/);
     for (const [line, character, from] of [
       [5, 21, 21],
       [6, 38, 30],

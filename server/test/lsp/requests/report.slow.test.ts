@@ -60,20 +60,20 @@ describe('language server: a report', () => {
 
   it('names its files and a broken line, and follows each edit of the plan', async () => {
     const uri = client.open(healthy);
-    const plan = client.openAt(uri.replace('.yaml', '.plan.yaml'), 'workload:\n  data: 1 TB\n');
+    const plan = client.openAt(uri.replace('.yaml', '.plan.yaml'), 'workload:\n  data: 10 GB\n');
     const ask = () => client.request<ReportPage>('regionwise/simulate', { uri, fail: 'zone=z1' });
     const first = await ask();
     assert.deepEqual([first.sources?.toSorted(), first.broken], [[plan, uri], undefined]);
-    client.edit(plan, '1 TB', '"1 TB');
+    client.edit(plan, '10 GB', '"10 GB');
     const { broken, files: named } = await ask();
     assert.match(broken?.sentence ?? '', /topology\.plan\.yaml, line 2: /);
     assert.deepEqual([named?.[broken?.path ?? ''], broken?.line], [plan, 1]);
-    client.edit(plan, '"1 TB', '2 TB');
+    client.edit(plan, '"10 GB', '20 GB');
     assert.notEqual((await ask()).html, first.html);
     client.edit(plan, 'workload', '@workload');
     assert.equal((await ask()).broken?.line, 0);
     client.edit(plan, '@', '');
-    client.edit(plan, '2 TB', '1 TB');
+    client.edit(plan, '20 GB', '10 GB');
     assert.equal((await ask()).html, first.html);
   });
 

@@ -100,8 +100,10 @@ describe('language server: the file alone tells a failure', () => {
       /4 of 6 TiKV are up/,
     ],
   ];
+  // These rows vary a path that another row takes.
+  const variants: readonly string[] = ['a zone and half of another', 'two zones', 'a partition'];
   for (const [what, planText, run, status, rows] of cases)
-    it(`has the status bar and the lenses for ${what}`, async () => {
+    it(`has the status bar and the lenses for ${what}${variants.includes(what) ? ' @all' : ''}`, async () => {
       const { story, rowsAt } = await told(open(six, planText), run);
       assert.match(story.statusLine, status);
       assert.match(rowsAt(-1).join('\n'), rows);

@@ -19,7 +19,7 @@ describe('language server: several parts down, and saved as a scenario', () => {
   const save = (uri: string, run: Run) =>
     client.request<SaveScenarioAnswer>('regionwise/saveScenario', { uri, run });
 
-  it('gives the same answer for a list of parts as for parts joined by commas', async () => {
+  it('gives the same answer for a list of parts as for parts joined by commas @all', async () => {
     const uri = open('three-zones/topology.yaml');
     const simulate = (fail: unknown) => client.request<SimulateAnswer>('regionwise/simulate', { uri, fail });
     const [listed, joined] = [await simulate(['zone=z2', 'host=h7']), await simulate('zone=z2,host=h7')];
@@ -44,8 +44,10 @@ describe('language server: several parts down, and saved as a scenario', () => {
     ['six-stores/topology.yaml', { fail: 'machine=10.2.0.1' }, '10.2.0.1-down', /"<= 20(\.1)? %"/],
     ['kubernetes/tidb-cluster.yaml', { fail: 'store=orders-tikv-0' }, 'orders-tikv-0-down', /downtime/],
   ];
+  // These rows vary a path that another row takes.
+  const variants: readonly string[] = ['z1-z2-down', 'h7-z1-z2-down', '10.2.0.1-down', 'orders-tikv-0-down'];
   for (const [sample, run, name, line] of rows) {
-    it(`writes ${name} of ${sample}, which passes`, async () => {
+    it(`writes ${name} of ${sample}, which passes${variants.includes(name) ? ' @all' : ''}`, async () => {
       const uri = open(sample);
       const file = await save(uri, run);
       assert.ok('text' in file, JSON.stringify(file));

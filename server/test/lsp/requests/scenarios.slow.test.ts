@@ -173,6 +173,13 @@ describe('language server: scenarios', () => {
       assert.match((await play({ uri, operation: 'write', table: 'a, b: }' })).problem ?? '', /a, b: }/);
       const { drafts } = await client.request<NewScenarioAnswer>('regionwise/newScenario', { uri });
       assert.equal(drafts.length, 8);
+      client.close(uri);
+    });
+
+    it('drafts them as files that run @all', async () => {
+      const uri = open('writes');
+      const { drafts } = await client.request<NewScenarioAnswer>('regionwise/newScenario', { uri });
+      assert.equal(drafts.length, 8);
       for (const draft of drafts.slice(5)) {
         const scenario = client.openAt(draft.uri, draft.text);
         assert.equal((await play({ scenario, withoutReport: true })).expect?.length, 1);

@@ -5,7 +5,7 @@ import { LanguageClient } from '../language-client';
 
 // Such servers share the worker's caches, in which a job waits for another one that computes the same answer.
 describe('a language server inside a test that ends during a job', () => {
-  it('does not keep the next server from answering the same question', async () => {
+  it('does not keep the next server from answering the same question @all', async () => {
     const text = topology({ pd: 3, tidb: 2, tikv: 90 }, -1);
     const simulate = (client: LanguageClient) =>
       client.request<SimulateAnswer | null>('regionwise/simulate', {

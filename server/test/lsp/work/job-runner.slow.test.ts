@@ -35,7 +35,7 @@ const simulate = (client: LanguageClient, uri: string, fail = 'zone=z1', more: o
   client.request<SimulateAnswer | null>('regionwise/simulate', { uri, fail, ...more });
 
 describe('language server: long work', () => {
-  it('does not block hovers, completions and edits, and reports the final line positions', async () => {
+  it('does not block hovers, completions and edits, and reports the final line positions @all', async () => {
     const told: Progress[] = [];
     const client = await withProgress((_, value) => told.push(value));
     const uri = client.open(large);
@@ -61,7 +61,7 @@ describe('language server: long work', () => {
     assert.equal(failed.length, 35);
     for (const { line } of failed) assert.match(lines[line] ?? '', /^ {2}- host: 10\.\d/);
     const percentages = told.flatMap(({ percentage }) => percentage ?? []);
-    assert.equal(told[0]?.title, 'Simulating the failure of z1');
+    assert.match(told[0]?.title ?? '', /\bz1$/);
     assert.equal(told[0]?.cancellable, true);
     assert.equal(told.at(-1)?.kind, 'end');
     assert.ok(percentages.length > 3, `${percentages}`);
@@ -89,23 +89,25 @@ describe('language server: long work', () => {
   });
 
   it('reports progress with the client’s token', async () => {
-    const tokens = new Set<string>();
-    const client = await withProgress((token) => tokens.add(token));
-    await simulate(client, client.open(large), 'zone=z1', { workDoneToken: 'mine' });
-    assert.deepEqual([...tokens], ['mine']);
+    const told = new Set<string>();
+    const client = await withProgress((token, { kind }) => told.add(`${token} ${kind}`), { here: true });
+    // No other test has this seed, so the answer is in no cache.
+    await simulate(client, client.open(healthy), 'zone=z1', { workDoneToken: 'mine', seed: 41 });
+    told.delete('mine report');
+    assert.deepEqual([...told], ['mine begin', 'mine end']);
     await client.stop();
   });
 
   it('cancels an older request when a newer one for the same document arrives', async () => {
     const client = await LanguageClient.ready();
-    const uri = client.open(large);
+    const uri = client.open(topology({ pd: 3, tidb: 2, tikv: 30 }, -1));
     const [older, newer] = await Promise.all([simulate(client, uri), simulate(client, uri, 'zone=z2')]);
     assert.equal(older, null);
     assert.match(newer?.sentence ?? '', /z2/);
     await client.stop();
   });
 
-  it('gives the same simulation as the command line for the same seed', async () => {
+  it('gives the same simulation as the command line for the same seed @all', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'regionwise-'));
     try {
       writeFileSync(join(folder, 'topology.yaml'), healthy);

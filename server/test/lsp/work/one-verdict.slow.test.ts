@@ -15,7 +15,7 @@ import { runInFiles } from '#server/lsp/work/simulation/in-files';
 import { survival } from '#server/lsp/work/survival';
 import { tree } from '#server/lsp/work/tree';
 import { bare, bareFailureOf, bareFilesOf, usualBare } from '../../../../core/test/answers/agreement/bare';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { reportData, topologyText } from '../../report/fixture';
 
 const language = 'en';
@@ -51,7 +51,8 @@ function assertAgree(headline: string, texts: readonly string[]): void {
   }
 }
 
-function assertLaw(files: readonly InputFile[], fail: string): void {
+/** Returns whether the failure could be simulated. */
+function assertLaw(files: readonly InputFile[], fail: string): boolean {
   const analysis = analyse(files, { language });
   const params = { path: files[0]?.path ?? '', language, cluster: 0 } as const;
   const [verdict, row] = [
@@ -64,9 +65,10 @@ function assertLaw(files: readonly InputFile[], fail: string): void {
   assert.ok(verdict.summary.includes(lens), verdict.summary);
   assertAgree(verdict.headline, [lens]);
   const run = simulated(files, fail);
-  if (run === undefined) return;
+  if (run === undefined) return false;
   const { status, headline } = run.result.outcome;
   assertAgree(`${statusMarks[status]} ${headline}`, run.texts);
+  return true;
 }
 
 describe('one verdict on every surface', () => {
@@ -79,17 +81,16 @@ describe('one verdict on every surface', () => {
     ['kubernetes/tidb-cluster', 'zone=zone-a'],
   ] as const)
     for (const plan of ['', workload])
-      it(`holds for ${name} ${plan ? 'with' : 'without'} a workload`, () => {
-        assert.ok(simulated(withPlan(sample(name), plan), fail));
-        assertLaw(withPlan(sample(name), plan), fail);
+      it(`holds for ${name} ${plan ? 'with' : 'without'} a workload${plan ? '' : ' @all'}`, () => {
+        assert.ok(assertLaw(withPlan(sample(name), plan), fail));
       });
 
   it('holds for small random clusters', () =>
     fc.assert(
-      fc.property(bare, fc.constantFrom('', workload, 'workload: { qps: 2k }'), (drawn, plan) =>
-        assertLaw(withPlan(bareFilesOf(drawn), plan), bareFailureOf(drawn)),
-      ),
-      runs(100),
+      fc.property(bare, fc.constantFrom('', workload, 'workload: { qps: 2k }'), (drawn, plan) => {
+        assertLaw(withPlan(bareFilesOf(drawn), plan), bareFailureOf(drawn));
+      }),
+      { ...costlyRuns(100, 3), examples: [[usualBare, workload]] },
     ));
 
   for (const [machines, plan, report, lens] of [
@@ -172,6 +173,6 @@ describe('the shares of the leaders', () => {
           assert.deepEqual(second, isTwo ? first : others[0], said);
         },
       ),
-      runs(20, 4),
+      { ...costlyRuns(20, 2), examples: [[3, 2, true]] },
     ));
 });

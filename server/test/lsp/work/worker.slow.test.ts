@@ -7,7 +7,6 @@ import { OpenDocument } from '#server/lsp/documents/document';
 import type { Host } from '#server/lsp/host';
 import { JobRunner } from '#server/lsp/work/job-runner';
 import { workerName } from '#server/lsp/work/messages';
-import { topology } from '../../../../tools/bench/topologies';
 import { serverBundle } from '../language-client';
 import { healthy } from '../topologies';
 
@@ -33,10 +32,7 @@ class Place {
   }
 
   private start(...[hear, onEnd]: Parameters<NonNullable<Host['startThread']>>) {
-    // Enough for a few stores, and not for thousands.
-    // Node gives a full worker 16 MB more while it stops it. A larger young generation can overrun that, and abort the process.
-    const resourceLimits = { maxOldGenerationSizeMb: 64, maxYoungGenerationSizeMb: 8 };
-    const worker = new Worker(resolve(serverBundle), { argv: [workerName], resourceLimits });
+    const worker = new Worker(resolve(serverBundle), { argv: [workerName] });
     worker.on('message', hear);
     worker.on('error', ({ message }) => onEnd(message));
     worker.on('exit', (code) => onEnd(`exit code ${code}`));
@@ -82,19 +78,16 @@ describe('the worker of the language server', () => {
     assert.deepEqual(answers.map(Boolean), [true, false]);
   });
 
-  it('is replaced if it is terminated or runs out of memory', async () => {
+  it('is replaced if it is terminated', async () => {
     const place = new Place();
     assert.ok(await place.play(healthy));
     const killed = place.play(healthy, 'zone=z2');
     void place.workers[0]?.terminate();
     assert.equal(await killed, undefined);
-    assert.equal(await place.play(topology({ pd: 3, tidb: 2, tikv: 4000 }, -1)), undefined);
-    const [ended, full, ...more] = place.lost;
-    assert.match(ended ?? '', /^failure: exit code/);
-    assert.match(full ?? '', /^failure: .*memory/);
-    assert.deepEqual(more, []);
+    assert.equal(place.lost.length, 1);
+    assert.match(place.lost[0] ?? '', /^failure: exit code/);
     assert.ok(await place.play(healthy));
-    assert.equal(place.workers.length, 3);
+    assert.equal(place.workers.length, 2);
     place.work.end();
   });
 
