@@ -67,7 +67,7 @@ describe('CPU in size', () => {
   it('follows a measurement, and says how the interval shrinks', () => {
     // 20 % of 32 cores, twice the load, at 80 % use.
     const { said } = sized('workload: { qps: 20000 }\nobserved: { qps: 10000, tidbCpu: 20 % }');
-    assert.match(said, /TiDB needs 16 \(14\.7–17\.4\) cores; the model gave 11\.6 \([\d.]+–3\d[\d.]*\)/);
+    assert.match(said, /TiDB .*\b16 \(14\.7–17\.4\).* 11\.6 \([\d.]+–3\d[\d.]*\)/);
   });
 });
 
@@ -81,10 +81,10 @@ describe('latency in size', () => {
     ['qps: 20000', 'zone: 1 ms', '1 s', /the CPUs may be full/],
     ['qps: 400000', 'zone: 1 ms', '1 s', /cannot carry the load/],
     ['qps: 4000', 'bandwidth: 1 Mbit/s', '1 s', /cannot carry the load/],
-    ['data: 1 TB', 'zone: 1 ms', '1 s', /not known without workload.qps/],
+    ['data: 1 TB', 'zone: 1 ms', '1 s', /without workload\.qps/],
   ] as const;
   for (const [workload, network, p99, verdict] of rows) {
-    it(`judges ${p99} with ${workload} and ${network}`, () => {
+    it(`judges ${p99} with ${workload} and ${network}${workload === 'qps: 400000' ? ' @all' : ''}`, () => {
       assert.match(
         sized(`workload: { ${workload} }\nnetwork: { ${network} }\nobjectives: { p99: ${p99} }`).latency,
         verdict,

@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { runs } from '../mocha/runs';
 import { readCorpus } from './corpus';
 import { differs, type Reader } from './reader';
 import { readers } from './readers';
@@ -13,7 +14,7 @@ describe('the fuzzer', () => {
     const texts = corpus[reader.name] ?? [];
 
     it(`finds nothing in the reader of ${reader.name}`, () => {
-      for (let number = 0; number < 400 * reader.share; number++) {
+      for (let number = 0; number < runs(400, 100).numRuns * reader.share; number++) {
         const text = drawText(reader, 1, number, texts);
         assert.equal(tryText(reader, text), undefined, JSON.stringify(text));
       }

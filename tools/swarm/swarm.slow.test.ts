@@ -80,7 +80,7 @@ describe('mutants', () => {
     { name: 'keeps its old membership with a snapshot', seeds: 60 },
   ];
   for (const { name, seeds } of sure) {
-    it(`finds one that ${name}, and shrinks its schedule`, async () => {
+    it(`finds one that ${name}, and shrinks its schedule @all`, async () => {
       const mutant = mutants.find((one) => one.name === name);
       assert.ok(mutant !== undefined);
       const folder = mkdtempSync(join(tmpdir(), 'regionwise-mutant-'));

@@ -6,6 +6,7 @@ import { topologyCompletions } from '#core/editor/completion/complete';
 import { contextAt } from '#core/editor/context/context-at';
 import { hoverContextAt } from '#core/editor/hover/context';
 import { topologyHover } from '#core/editor/hover/hover';
+import { someOf } from '../answers/some-of';
 
 const samples = readdirSync('samples', { recursive: true, encoding: 'utf8' })
   // `one-letter` has a misspelt key on purpose.
@@ -28,9 +29,8 @@ describe('help at every place of the samples', () => {
   it('finds samples to test', () => assert.ok(samples.length > 5));
 
   for (const { path, text } of samples) {
-    const analysis = analyse([{ path, text }], { language: 'en' });
-
     it(`${path}: every key is offered at its position, and has a hover`, () => {
+      const analysis = analyse([{ path, text }], { language: 'en' });
       for (const { key, at } of keysOf(text)) {
         const context = contextAt(analysis, path, text, at, 'en');
         const offers = context === undefined ? [] : topologyCompletions(context);
@@ -44,8 +44,10 @@ describe('help at every place of the samples', () => {
       }
     });
 
-    it(`${path}: a text truncated anywhere gets completions in its last line, without an exception`, () => {
-      for (let end = step; end < text.length; end += step) {
+    it(`${path}: a text truncated anywhere gets completions in its last line, without an exception${!/^(?:kubernetes|operator-v2|three-zones)/.test(path) ? ' @all' : ''}`, () => {
+      const ends = Array.from({ length: Math.floor((text.length - 1) / step) }, (_, at) => (at + 1) * step);
+      // The sweep begins at the end, where the text has the most context.
+      for (const end of someOf(ends.reverse(), 6)) {
         const part = text.slice(0, end);
         const broken = analyse([{ path, text: part }], { language: 'en' });
         const context = contextAt(broken, path, part, end, 'zh-cn');

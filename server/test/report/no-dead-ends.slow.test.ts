@@ -8,6 +8,7 @@ import { change } from '#core/index';
 import { changePage } from '#server/report/change-page';
 import { importPage } from '#server/report/import-page';
 import { reportPage } from '#server/report/page';
+import { someOf } from '../../../core/test/answers/some-of';
 import { eachValueOnce } from '../../../tools/mocha/combinations';
 import { display } from '../pasted';
 import { reportData, textOf, topologyText } from './fixture';
@@ -23,8 +24,16 @@ const read = (path: string) => ({ path, text: readFileSync(path, 'utf8') });
 describe('the editor names no command of Regionwise', () => {
   const folders = readdirSync('samples', { withFileTypes: true }).filter((entry) => entry.isDirectory());
   const samples = folders.map(({ name }) => name).filter((name) => name !== 'changes');
-  for (const [name, language] of eachValueOnce(samples, ['en-x-editor', 'zh-cn-x-editor'] as const)) {
-    it(`in the report and the diagnostics of ${name}, in ${language}`, () => {
+  const usual = ['full-disk', 'kubernetes'];
+  const others = someOf(
+    samples.filter((name) => !usual.includes(name)),
+    6,
+  );
+  for (const [name, language] of eachValueOnce([...usual, ...others], [
+    'en-x-editor',
+    'zh-cn-x-editor',
+  ] as const)) {
+    it(`in the report and the diagnostics of ${name}, in ${language}${others.includes(name) ? ' @all' : ''}`, () => {
       const files = readdirSync(`samples/${name}`, { recursive: true, encoding: 'utf8' })
         .filter((path) => /\.(?:yaml|json|sql)$/.test(path) && !/scenario|scale-out/.test(path))
         .map((path) => ({
@@ -46,7 +55,7 @@ describe('the editor names no command of Regionwise', () => {
     });
   }
 
-  it('in the page of an import or of a change', () => {
+  it('in the page of an import or of a change @all', () => {
     const imported = importFiles([{ path: 'pasted', text: display }], { language: 'en-x-editor' });
     const planned = change([read('samples/changes/today.yaml')], [read('samples/changes/add-stores.yaml')], {
       language: 'en',

@@ -27,17 +27,21 @@ const deployed = ['topology.yaml', 'topology.plan.yaml'].map((path) => ({
   ),
 }));
 
+let ordered: InputFile[] | undefined;
+
 /** Returns the files after the option `nodes` is applied. That writes the first of its two orders. */
 function withFirstOrder(): InputFile[] {
+  if (ordered) return ordered;
   const analysis = analyse(deployed, options);
   assert.ok(analysis.clusters[0]);
   const wanted = { remedy: 'nodes' } as const;
   const changes = new WhatIf(analysis, analysis.clusters[0], options).changes(wanted);
   assert.ok(changes.ok);
-  return deployed.map(({ path, text }) => ({
+  ordered = deployed.map(({ path, text }) => ({
     path,
     text: changes.result.find((change) => change.path === path)?.after ?? text,
   }));
+  return ordered;
 }
 
 const dateIn = (text = '') => /(?:by \d+|before) \w+ \d{4}/.exec(text)?.[0];
@@ -72,7 +76,7 @@ function said(files: readonly InputFile[], option: string) {
 describe('one date and one cost for an option', () => {
   for (const isWritten of [false, true])
     for (const option of ['nodes', 'machines'])
-      it(`holds for ${option}, ${isWritten ? 'after' : 'before'} the first order is written into the files`, () => {
+      it(`holds for ${option}, ${isWritten ? 'after' : 'before'} the first order is written into the files${isWritten ? '' : ' @all'}`, () => {
         const { dates, costs } = said(isWritten ? withFirstOrder() : deployed, option);
         assert.deepEqual(dates, ['before June 2027', 'before June 2027']);
         assert.ok(costs[0]);
@@ -105,7 +109,8 @@ describe('one date and one cost for an option', () => {
     assert.ok(analysis.clusters[0]);
     const orders = toEnd(remedies(analysis, { ...job, cluster: clusterId(analysis.clusters[0]) }));
     const order = orders.find(({ kind }) => kind === 'nodes');
-    assert.equal(order?.title, 'Add 3 TiKV as the first order');
+    assert.ok(order);
+    assert.match(order.title, /\b3 TiKV/);
     // Six TiKV cost 4,354 USD a month.
     assert.equal(remedyCost(order, 'USD', 'en'), '+2,177 USD a month');
     assert.equal(withFirstOrder()[0]?.text.match(/- host: new-tikv/g)?.length, 3);

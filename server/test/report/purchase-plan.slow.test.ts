@@ -95,7 +95,7 @@ describe('the purchase plan in the tab Capacity', () => {
     ['prices', 'The request lacks prices', /cost is unknown/],
     ['leadTime', 'The request lacks a lead time', /dates assume delivery at once/],
   ] as const)
-    it(`asks for ${key} before the request, and goes on without`, () => {
+    it(`asks for ${key} before the request, and goes on without${key === 'leadTime' ? ' @all' : ''}`, () => {
       const lacking = planOf(24, withoutKey(key));
       const question = tab({ request: 'open' }, lacking);
       assert.match(textOf(question), new RegExp(`^\\? ${headline} .*Go on without`));

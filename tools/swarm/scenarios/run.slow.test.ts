@@ -3,7 +3,7 @@ import { runScenarios } from './run';
 
 describe('drawn scenarios keep what every result must keep', () => {
   for (const [name, seed, count] of [
-    ['the first few', 1, 8],
+    ['the first few @all', 1, 8],
     ['a hot Region moves onto a disk that is full', 264, 1],
     ['replicas wait for busy senders, and others overtake them', 471, 1],
     ['stores restart after a table was dropped', 2224, 1],

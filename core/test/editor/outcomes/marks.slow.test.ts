@@ -12,6 +12,7 @@ import { openWorkspace } from '#core/workspace/workspace';
 import { eachValueOnce } from '../../../../tools/mocha/combinations';
 import { runs } from '../../../../tools/mocha/runs';
 import { questions } from '../../answers/agreement/drawn';
+import { someOf } from '../../answers/some-of';
 
 function filesOf(sample: string): InputFile[] {
   return readdirSync(`samples/${sample}`, { recursive: true, encoding: 'utf8' })
@@ -50,9 +51,9 @@ describe('a mark on a line has at most 40 columns', () => {
   const languages: readonly BaseLanguage[] = ['en', 'zh-cn'];
   const samples = readdirSync('samples').filter((name) => !/^(?:README\.md|changes|scenarios)$/.test(name));
 
-  // Every draft must be runnable. A simulation is costly, so each sample runs one, and each kind runs in both languages.
-  for (const [name, kind, language] of eachValueOnce(samples, [0, 1, 2, 3, 4], languages)) {
-    it(`samples/${name}, with drafts of New Scenario…, which run as they are`, () => {
+  // Every draft must be runnable. A simulation is costly, so a sample runs only one, and each kind runs in both languages.
+  for (const [name, kind, language] of eachValueOnce(someOf(samples, 10), [0, 1, 2, 3, 4], languages)) {
+    it(`samples/${name}, with drafts of New Scenario…, which run as they are${language !== 'en' ? ' @all' : ''}`, () => {
       const files = filesOf(name);
       const cluster = clusterOf(files);
       const drafts = scenarioDrafts(cluster, cluster.path, language);
@@ -70,7 +71,8 @@ describe('a mark on a line has at most 40 columns', () => {
     const files = filesOf(sample);
     const scenarios = files.filter(({ path }) => path.includes('.scenario.'));
     for (const [{ path }, language] of eachValueOnce(scenarios, languages))
-      it(`samples/${sample}/${path}`, () => assertMarksFit(files, { scenario: path }, language));
+      it(`samples/${sample}/${path}${language !== 'en' ? ' @all' : ''}`, () =>
+        assertMarksFit(files, { scenario: path }, language));
   }
 
   it('holds for random clusters', () => {

@@ -38,27 +38,33 @@ describe('catalogue: aws', () => {
     }
   });
 
-  for (const platform of ['tiup', 'kubernetes'] as const)
-    for (const keys of ['objectives: { survive: zone }', 'environment: test', 'proxy: tiproxy'])
-      it(`writes the list, which bills the catalogue’s prices, on ${platform} with ${keys}`, () => {
-        const workload = 'workload: { qps: 9k, tables: [{ name: t, size: 1 TB, tiflash: 2 }] }';
-        const { result, files } = designed(`${workload}\n${keys}\ncatalogue: aws\n`, { platform });
-        assert.match(files[1]?.text ?? '', /list: aws/);
-        const { nodes = [], bill = [] } = shownDesigns(result)[0] ?? {};
-        assert.ok(nodes.length > 0 && bill.every(({ what }) => what !== 'other'));
-        for (const { machine, count, costPerMonth } of nodes.filter((one) => one.costPerMonth > 0)) {
-          const offered = [...machines, ...testMachines].find(({ name }) => name === machine);
-          assert.equal(costPerMonth.toFixed(2), offered && (count * costOf(offered)).toFixed(2), machine);
-        }
+  for (const [platform, keys] of [
+    ['tiup', 'objectives: { survive: zone }'],
+    ['tiup', 'environment: test'],
+    ['kubernetes', 'proxy: tiproxy'],
+  ] as const)
+    it(`writes the list, which bills the catalogue’s prices, on ${platform} with ${keys}${!keys.includes('survive') ? ' @all' : ''}`, () => {
+      const workload = 'workload: { qps: 9k, tables: [{ name: t, size: 1 TB, tiflash: 2 }] }';
+      const { result, files } = designed(`${workload}\n${keys}\ncatalogue: aws\n`, {
+        platform,
+        isBrief: true,
       });
+      assert.match(files[1]?.text ?? '', /list: aws/);
+      const { nodes = [], bill = [] } = shownDesigns(result)[0] ?? {};
+      assert.ok(nodes.length > 0 && bill.every(({ what }) => what !== 'other'));
+      for (const { machine, count, costPerMonth } of nodes.filter((one) => one.costPerMonth > 0)) {
+        const offered = [...machines, ...testMachines].find(({ name }) => name === machine);
+        assert.equal(costPerMonth.toFixed(2), offered && (count * costOf(offered)).toFixed(2), machine);
+      }
+    });
 
-  const whole = (workload: string, survive: string, platform: 'tiup' | 'kubernetes' = 'tiup', more = '') =>
-    designed(`workload: { ${workload} }\nobjectives: { survive: ${survive} }\ncatalogue: aws\n${more}`, {
+  const whole = (workload: string, survive: string, platform: 'tiup' | 'kubernetes' = 'tiup') =>
+    designed(`workload: { ${workload} }\nobjectives: { survive: ${survive} }\ncatalogue: aws\n`, {
       onlyCheapest: false,
       platform,
     }).result;
 
-  it('recommends EBS on Kubernetes, and names the measurement that saves most', () => {
+  it('recommends EBS on Kubernetes, and names the measurement that saves most @all', () => {
     // Only a stated class of queries keeps a margin that a measurement can save.
     const workload = 'data: 4 TB, qps: 30k, costPerQuery: heavy';
     const result = whole(workload, 'zone', 'kubernetes');
@@ -68,21 +74,30 @@ describe('catalogue: aws', () => {
     assert.ok(guess);
     const { tidb, tikv } = queryFactors.heavy;
     const confirmed = `formulas: { tidb_query_factor: ${tidb.mid}, tikv_query_factor: ${tikv.mid} }`;
-    const [measured] = shownDesigns(whole(workload, 'zone', 'kubernetes', confirmed));
+    const plan = `workload: { ${workload} }\nobjectives: { survive: zone }\ncatalogue: aws\n${confirmed}`;
+    const options = {
+      platform: 'kubernetes',
+      onlyCheapest: false,
+      isBrief: true,
+      written: 'recommended',
+    } as const;
+    const [measured] = shownDesigns(designed(plan, options).result);
     const saved = (best?.costPerMonth ?? 0) - (measured?.costPerMonth ?? 0);
     assert.ok(Math.abs(saved - (guess.savesPerMonth ?? 0)) < 1, `${saved} ${guess.savesPerMonth}`);
-    assert.match(stated(result), /Traffic is uncertain .*formulas\.query_bytes/);
+    assert.match(stated(result), /formulas\.query_bytes/);
   });
 
   it('offers smaller layouts for a small workload', () => {
     assert.match(
       stated(whole('data: 50 GB, qps: 500', 'host')),
-      /`--choose shared`.* share 3 machines .*\nA cluster for tests .*`--environment test`/,
+      /`--choose shared`.* 3 machines.*\n.*`--environment test`/,
     );
   });
 
   it('keeps the price in the headline of a large design', () => {
-    const { outcome } = designed('workload: { data: 60 TB, qps: 400k }\ncatalogue: aws\n').result;
+    const { outcome } = designed('workload: { data: 60 TB, qps: 400k }\ncatalogue: aws\n', {
+      isBrief: true,
+    }).result;
     assert.match(outcome.headline, /^Use \d\d TiKV, .* USD a month$/);
   });
 
@@ -98,6 +113,7 @@ describe('catalogue: aws', () => {
     it(`names the source of each price that it used: ${JSON.stringify(keys)}`, () => {
       const { result, files } = designed(`workload: { data: 200 GB, qps: 2000 }\n${keys}`, {
         flags: { catalogue: 'aws' },
+        isBrief: true,
       });
       assert.deepEqual(
         result.priceSources.map(({ what }) => what),

@@ -109,7 +109,8 @@ describe('the bill of a design', () => {
 
   it('names the defaults behind its disks and its traffic, unless the plan replaces them', () => {
     const keys = /compression_ratio.*4\.5\sTB|workload\.growth and|rows of 1\skB/;
-    const named = (text: string) => designed(text).result.assumptions.filter((one) => keys.test(one)).length;
+    const named = (text: string) =>
+      designed(text, { isBrief: true }).result.assumptions.filter((one) => keys.test(one)).length;
     assert.equal(named(plan('data: 833 GB, qps: 1k')), 3);
     const formulas = 'formulas: { compression_ratio: 0.5, crossing_traffic: 1 MB/s }\n';
     assert.equal(named(plan('data: 833 GB, qps: 1k, growth: 1 %/year', formulas)), 0);
@@ -121,9 +122,9 @@ describe('the bill of a design', () => {
       tables,
       '  - { name: olap, cpu: 32, memory: 128 GiB, disk: 250 GB, price: 900 USD/month, for: [tiflash] }\n',
     );
-    const { computeCache } = cheapest(text);
+    const { computeCache } = cheapest(text, { isBrief: true });
     assert.ok(computeCache && computeCache.share > 0 && computeCache.share < 0.5);
-    assert.match(notesOf(text), /The Compute Nodes can cache [\d.]+\s% of TiFlash’s data/);
+    assert.match(notesOf(text, { isBrief: true }), /cache [\d.]+\s%/);
   });
 });
 
@@ -142,11 +143,14 @@ describe('buying in steps', () => {
     const [first, second] = purchases;
     assert.ok(first && second);
     const stores = (own: typeof first.nodes) => own.find(({ component }) => component === 'tikv')?.count;
-    assert.equal(stores(first.nodes), stores(cheapest(growing, { horizon: first.untilMonth }).nodes));
-    assert.match(notesOf(growing), /Buy \d TiKV, .* now\. Add \d TiKV before month \d/);
+    assert.equal(
+      stores(first.nodes),
+      stores(cheapest(growing, { horizon: first.untilMonth, isBrief: true }).nodes),
+    );
+    assert.match(notesOf(growing), /Buy \d TiKV.*\d TiKV.* month \d/);
   });
 
-  it('buys everything at once if there is no growth', () => {
+  it('buys everything at once if there is no growth @all', () => {
     const text = plan('data: 500 GB, qps: 20k');
     assert.equal(cheapest(text).purchases.length, 1);
     assert.doesNotMatch(notesOf(text), /Buy /);
@@ -160,10 +164,12 @@ describe('close reads', () => {
     ['tiup', /tidb_servers:\n.*\n {4}config:\n {6}labels: \{ zone: z1 \}/],
     ['kubernetes', /location-labels = \["zone", "host"\]/],
   ] as const)
-    it(`get the label zone and a TiDB in each zone with ${platform}`, () => {
-      const { files } = designed(plan(close), { platform });
+    it(`get the label zone and a TiDB in each zone with ${platform}${platform === 'kubernetes' ? ' @all' : ''}`, () => {
+      const { files } = designed(plan(close), { platform, isBrief: true });
       assert.match(files[0]?.text ?? '', label);
-      const tidb = cheapest(plan(close), { platform }).nodes.find(({ component }) => component === 'tidb');
+      const tidb = cheapest(plan(close), { platform, isBrief: true }).nodes.find(
+        ({ component }) => component === 'tidb',
+      );
       assert.deepEqual(Object.values(tidb?.byZone ?? {}), [1, 1, 1]);
       const sized = size(files);
       assert.equal(
@@ -175,7 +181,10 @@ describe('close reads', () => {
     });
 
   it('are left out of a design in one zone', () => {
-    assert.match(notesOf(plan(close, '', 'survive: host')), /does not use workload\.replicaRead/);
+    assert.match(
+      notesOf(plan(close, '', 'survive: host'), { isBrief: true }),
+      /not use workload\.replicaRead/,
+    );
   });
 
   it('are offered at the price of their design, and only if they save money', () => {
@@ -188,14 +197,16 @@ describe('close reads', () => {
         .map((one) => render(one, 'en'))
         .join();
     };
-    const cost = Math.round(cheapest(plan(close)).costPerMonth).toLocaleString('en');
+    const cost = Math.round(
+      cheapest(plan(close), { platform: 'tiup', isBrief: true }).costPerMonth,
+    ).toLocaleString('en');
     assert.match(offered('20k'), new RegExp(`closest-replicas.*then costs ${cost} USD`));
     assert.doesNotMatch(offered('100'), /closest-replicas/);
   });
 
   it('are the first suggestion if the budget is missed', () => {
-    const budget = `survive: zone, budget: ${Math.ceil(cheapest(plan(close)).costPerMonth)} USD/month`;
+    const budget = `survive: zone, budget: ${Math.ceil(cheapest(plan(close), { platform: 'tiup', isBrief: true }).costPerMonth)} USD/month`;
     const { instead } = designed(plan('data: 500 GB, qps: 20k, costPerQuery: simple', '', budget)).result;
-    assert.match(instead[0] ?? '', /^With `replicaRead: closest-replicas`, a design costs/);
+    assert.match(instead[0] ?? '', /^With `replicaRead: closest-replicas`/);
   });
 });

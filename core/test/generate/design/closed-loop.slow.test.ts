@@ -150,7 +150,7 @@ describe('the recommended design for random requirements', function () {
 
   const seed = Number(process.env.SEED ?? 1);
   for (const wish of [nearLimit, ...fc.sample(wishes, { ...runs(10), seed })])
-    it(`holds in the other commands, and more costs no less: ${Object.values(wish).join(' ')}`, () => {
+    it(`holds in the other commands, and more costs no less: ${Object.values(wish).join(' ')}${wish !== nearLimit ? ' @all' : ''}`, () => {
       const { cheapest, recommended, files, all } = offersFor(wish);
       for (const [design, own] of all) assertSameFigures(design, own);
       assert.ok(recommended.holdsAtAssumedCost >= 0.8);

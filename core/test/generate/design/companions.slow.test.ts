@@ -4,7 +4,7 @@ import { stated } from '../../stated';
 import { catalogue, designed, type Options } from './wishes';
 
 function order(plan: string, options?: Options) {
-  const { result, files } = designed(plan, options);
+  const { result, files } = designed(plan, { ...options, isBrief: true });
   const nodes = result.designs[0]?.nodes ?? [];
   const of = (component: string) => nodes.find((one) => one.component === component);
   return { result, files, nodes, of };
@@ -14,7 +14,7 @@ describe('design of the whole order', () => {
   const small = 'workload: { data: 100 GB, qps: 1000 }\n';
 
   for (const platform of ['tiup', 'kubernetes'] as const)
-    it(`writes TiProxy and TiCDC for ${platform} as size counts them`, () => {
+    it(`writes TiProxy and TiCDC for ${platform} as size counts them${platform === 'kubernetes' ? ' @all' : ''}`, () => {
       const plan =
         'workload: { data: 100 GB, qps: 1000, cdc: 100k }\nproxy: tiproxy\nobjectives: { survive: zone }\n';
       const { files, of } = order(plan, { platform });
@@ -71,7 +71,7 @@ describe('design of the whole order', () => {
       ['tikv 8', 'tidb 8', 'pd 4'],
     );
     assert.deepEqual([result.recommended, result.outcome.status], ['cheapest', 'warning']);
-    assert.match(result.outcome.headline, /not for production/);
+    assert.equal(result.designs[0]?.isForProduction, false);
     assert.equal(order(small).of('tikv')?.each.cores, 16);
   });
 
@@ -84,6 +84,6 @@ describe('design of the whole order', () => {
   });
 
   it('refuses TiProxy before v6.5', () => {
-    assert.throws(() => order(`${small}version: v6.1.7\nproxy: tiproxy\n`), /TiProxy needs TiDB v6.5/);
+    assert.throws(() => order(`${small}version: v6.1.7\nproxy: tiproxy\n`), /TiProxy .*v6\.5/);
   });
 });

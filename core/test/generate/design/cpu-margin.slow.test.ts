@@ -13,7 +13,7 @@ describe('the margin of a design for the cost of a query', () => {
     ['data: 500 GB, qps: 40k', 'zone', 8, 14],
   ] as const;
   for (const [workload, level, middle, high] of rows)
-    it(`recommends ${middle} TiDB for ${workload}, and says that the high end takes ${high}`, () => {
+    it(`recommends ${middle} TiDB for ${workload}, and says that the high end takes ${high}${level === 'zone' ? ' @all' : ''}`, () => {
       const plan = `workload: { ${workload} }\nobjectives: { survive: ${level} }\n`;
       const { result } = designed(plan, { onlyCheapest: false });
       const [best] = shownDesigns(result);
@@ -22,12 +22,7 @@ describe('the margin of a design for the cost of a query', () => {
       assert.ok(best && best.holds < 0.8 && best.holdsAtAssumedCost >= 0.8);
       assert.ok(margin && margin.holds >= 0.8 && margin.costPerMonth > best.costPerMonth);
       const [guess] = screenOf(result).assumed;
-      assert.match(
-        guess?.text ?? '',
-        new RegExp(
-          `\\(2\\.8 ms\\)\\. If your queries are heavy, you need at least .*${high - middle} more TiDB`,
-        ),
-      );
+      assert.match(guess?.text ?? '', new RegExp(`\\(2\\.8 ms\\).*\\b${high - middle} more TiDB`));
     });
 
   for (const [figure, isGuess] of [
@@ -38,7 +33,7 @@ describe('the margin of a design for the cost of a query', () => {
     ['workload: { data: 500 GB }', false],
   ] as const)
     it(`${isGuess ? 'assumes the middle cost' : 'has one likelihood'} for ${figure.replace('\n', ', ')}`, () => {
-      const [design] = designed(`${figure}\n`).result.designs;
+      const [design] = designed(`${figure}\n`, { isBrief: true }).result.designs;
       assert.equal(design?.holdsAtAssumedCost !== design?.holds, isGuess);
     });
 });

@@ -33,7 +33,7 @@ describe('the disks of a design', () => {
   ] as const;
   for (const [name, plan, repair] of rows)
     it(`${name}: says what PD rebuilds, and gives the fill that size shows for the files`, () => {
-      const { result, files } = designed(plan);
+      const { result, files } = designed(plan, { isBrief: true });
       const [design] = result.designs;
       assert.deepEqual(design?.repair, repair);
       assert.equal(design.disks?.isEstimated, !plan.includes('sizeOnDisk'));
@@ -56,14 +56,11 @@ catalogue: [{ name: large, cpu: 48, memory: 192 GiB, disk: 8 TB }]
 
   describe('where nine stores start nearly empty', () => {
     const plan = `workload: { innodbSize: 5 TB, qps: 10k, growth: 30 %/year }\n${zone}`;
-    const answerTo = (text: string) => {
-      const answer = ask(text);
-      assert.ok(answer.ok);
-      return answer.result;
-    };
-    let answer: ReturnType<typeof answerTo>;
+    let answer: Extract<ReturnType<typeof ask>, { ok: true }>['result'];
     before(() => {
-      answer = answerTo(plan);
+      const asked = ask(plan);
+      assert.ok(asked.ok);
+      answer = asked.result;
     });
 
     it('offers six, which rebuild a machine up to half of the limit of 74 %, and which size accepts', () => {
@@ -80,14 +77,15 @@ catalogue: [{ name: large, cpu: 48, memory: 192 GiB, disk: 8 TB }]
       assert.equal(nine?.firstLoad?.count, 6);
       assert.ok(Math.abs(nine.firstLoad.fill - ((nine.disks?.fill ?? 0) * 9) / 6) < 0.005);
       const { text } = screenOf(answer.result, 'all');
-      assert.match(text, /6 TiKV are enough to load the data and measure it.* the other 3/);
+      assert.match(text, /\b6 TiKV .*load the data.* other 3/);
       assert.doesNotMatch(screenOf(answer.result).text, /load the data/);
       assert.doesNotMatch(text, /are needed/);
     });
 
     for (const objective of ['repair: anywhere', 'rebuild: host'])
-      it(`keeps the room for a repair in every design if the plan has ${objective}`, () => {
-        const { result } = answerTo(plan.replace('survive: zone', `survive: zone, ${objective}`));
+      it(`keeps the room for a repair in every design if the plan has ${objective}${objective === 'repair: anywhere' ? ' @all' : ''}`, () => {
+        const text = plan.replace('survive: zone', `survive: zone, ${objective}`);
+        const { result } = designed(text, { onlyCheapest: false, isBrief: true, written: 'recommended' });
         assert.ok(result.designs.every(({ name }) => name !== 'fewer-stores'));
       });
   });
@@ -106,7 +104,7 @@ describe('a catalogue with too few machines for separate roles', () => {
   ] as const;
   for (const [name, plan, machines] of rows)
     it(`${name}: ${machines ? `shares ${machines} machines, which size accepts` : 'has no design'}`, () => {
-      const { result, files } = designed(plan);
+      const { result, files } = designed(plan, { isBrief: true });
       assert.deepEqual(
         result.designs[0]?.nodes.map((group) => [group.count, group.machines ?? group.count]),
         machines && [

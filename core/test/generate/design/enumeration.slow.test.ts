@@ -9,6 +9,7 @@ import { DesignProposer } from '#core/generate/design/proposer';
 import { readWish, type Wish } from '#core/generate/design/wish';
 import { placedFleetOf } from '#core/model/capacity/assumed-domains';
 import { judgeCapacity } from '#core/model/capacity/judge';
+import { eachPair } from '../../../../tools/mocha/combinations';
 import { runs } from '../../../../tools/mocha/runs';
 
 const most: Partial<Record<DesignRole, number>> = { tikv: 18, tidb: 6, pd: 3, tiflash: 6 };
@@ -125,29 +126,21 @@ catalogue:
   );
 
 describe('the search of design', () => {
-  it('finds the cost that plain enumeration finds', () => {
-    for (const text of fc.sample(plan, { ...runs(12, 3), seed: Number(process.env.SEED ?? 1) })) {
-      const wish = wishOf(text);
-      assert.equal(cheapestBySearch(wish), cheapestByEnumeration(wish), text);
-    }
-  });
+  const seed = Number(process.env.SEED ?? 1);
+  for (const [what, texts] of [
+    ['plain clusters', fc.sample(plan, { ...runs(12, 3), seed })],
+    ['TiFlash, shared machines and racks', fc.sample(shapes, { ...runs(8, 2), seed })],
+  ] as const)
+    for (const [at, text] of texts.entries())
+      it(`finds the cost that enumeration finds for ${what}: plan ${at + 1}${at > 0 ? ' @all' : ''}`, () => {
+        const wish = wishOf(text);
+        assert.equal(cheapestBySearch(wish), cheapestByEnumeration(wish), text);
+      });
 
-  it('finds that cost with TiFlash, shared machines and racks too', () => {
-    for (const text of fc.sample(shapes, {
-      ...runs(8, 2),
-      seed: Number(process.env.SEED ?? 1),
-    })) {
-      const wish = wishOf(text);
-      assert.equal(cheapestBySearch(wish), cheapestByEnumeration(wish), text);
-    }
-  });
-
-  it('finds the same best machine in a large catalogue as trying each machine alone', () => {
-    const stores = [8, 16, 32].flatMap((cpu) =>
-      [32, 64].flatMap((memory) => [0.5, 1, 2, 4].map((disk) => ({ cpu, memory, disk }))),
-    );
+  it('finds the same best machine in a large catalogue as trying each machine alone @all', () => {
+    const stores = eachPair([8, 16, 32], [32, 64], [0.5, 1, 2, 4]);
     const lines = stores.map(
-      ({ cpu, memory, disk }, at) =>
+      ([cpu, memory, disk], at) =>
         `  - { name: m${at}, cpu: ${cpu}, memory: ${memory} GiB, disk: ${disk} TB, price: ${cpu + disk * 5 + ((at * 7) % 9)} USD/h, for: [tikv] }\n`,
     );
     for (const workload of ['data: 20 TB, qps: 5k', 'data: 1 TB, qps: 200k', 'data: 6 TB, qps: 90k']) {

@@ -91,7 +91,7 @@ describe('the futures of design', () => {
     });
 
     for (const written of [undefined, 'cheapest', 'safer'] as const)
-      it(`a brief answer has the same verdict and first screen, if ${written ?? 'no design'} is written`, () => {
+      it(`a brief answer has the same verdict and first screen, if ${written ?? 'no design'} is written${written ? ' @all' : ''}`, () => {
         const [all, few] = [false, true].map((isBrief) => {
           const { result: one } = designed(growing, { onlyCheapest: false, isBrief, written });
           const { lines, table, outcome } = screenOf(one, 'first', written && 'out');
@@ -113,14 +113,14 @@ describe('the futures of design', () => {
       const without = cheapest(growing.replace(zone, '')).design.costPerMonth;
       const [cost] = result.objectiveCosts;
       assert.equal(cost?.costPerMonth, (result.designs[0]?.costPerMonth ?? 0) - without);
-      assert.match(cost.text, /^Surviving a zone: \+\d+ TiKV, \+\d+ %$/);
+      assert.match(cost.text, /zone: \+\d+ TiKV, \+\d+ %$/);
       assert.deepEqual(toEnd(costingObjectives(plan(growing), { language: 'en' })), {
         ok: true,
         result: [cost],
       });
     });
 
-    it('no dearer design is offered if only the cheapest meets the budget', () => {
+    it('no dearer design is offered if only the cheapest meets the budget @all', () => {
       const budget = `budget: ${result.designs[0]?.costPerMonth} USD/month, survive`;
       const answer = design([plan(growing.replace('survive', budget))]);
       assert.ok(answer.ok);

@@ -27,8 +27,8 @@ describe('catalogue: gcp', () => {
     });
 
   for (const platform of ['tiup', 'kubernetes'] as const)
-    it(`writes files for ${platform} whose bill is that of the design`, () => {
-      const { result, files } = designed(wish('zone'), { platform });
+    it(`writes files for ${platform} whose bill is that of the design${platform === 'kubernetes' ? ' @all' : ''}`, () => {
+      const { result, files } = designed(wish('zone'), { platform, isBrief: true });
       const [design] = shownDesigns(result);
       assert.match(files[1]?.text ?? '', /list: gcp\/europe-west4/);
       assert.equal(/tikv: \{ type: n2-/.test(files[1]?.text ?? ''), platform === 'tiup');
@@ -41,7 +41,7 @@ describe('catalogue: gcp', () => {
     });
 
   it('says that the traffic between regions is left out, and checks no budget without it', () => {
-    const { result } = designed(wish('region'));
+    const { result } = designed(wish('region'), { isBrief: true });
     assert.ok(shownDesigns(result)[0]?.bill.every(({ what }) => what !== 'traffic'));
     assert.match(screenOf(result).text, /not the whole bill.*traffic between regions/);
     const limited = designed(wish('region', ', budget: 90000 USD/month')).result;
@@ -53,11 +53,15 @@ describe('catalogue: gcp', () => {
     ['m6i.4xlarge', 'relative'],
   ] as const)
     it(`adds nodes of the type ${type} to a cluster that has it, with costs in ${unit}`, () => {
-      const from = designed(wish('zone')).files.map(({ path, text }) => ({
-        path,
-        text: text.replace(/tikv: \{ type: [\w-]+/, `tikv: { type: ${type}`),
-      }));
-      const [design] = shownDesigns(designed(wish('zone').replace('1 TB', '5 TB'), { from }).result);
+      const from = designed(wish('zone'), { platform: 'tiup', isBrief: true }).files.map(
+        ({ path, text }) => ({
+          path,
+          text: text.replace(/tikv: \{ type: [\w-]+/, `tikv: { type: ${type}`),
+        }),
+      );
+      const [design] = shownDesigns(
+        designed(wish('zone').replace('1 TB', '5 TB'), { from, isBrief: true }).result,
+      );
       const stores = design?.nodes.find(({ component }) => component === 'tikv');
       assert.deepEqual([stores?.machine, design?.costUnit], [type, unit]);
     });

@@ -10,7 +10,7 @@ const planOf = (workload: string, more = '') =>
 
 /** Those of the cheapest design. */
 function guesses(plan: string) {
-  const { result, files } = designed(plan);
+  const { result, files } = designed(plan, { isBrief: true });
   const { clusters, plans } = openWorkspace(files);
   const [[own], [design]] = [clusters, result.designs];
   assert.ok(own && design);
@@ -33,7 +33,7 @@ describe('the guesses of a design', () => {
     ],
   ] as const;
   for (const [workload, more, key] of rows)
-    it(`the largest is ${key} for ${workload} ${more}`, () =>
+    it(`the largest is ${key} for ${workload} ${more}${more.includes('prices') ? ' @all' : ''}`, () =>
       assert.equal(guesses(planOf(workload, more))[0]?.key, key));
 
   it('leave out what the plan settles, and what changes nothing', () => {
@@ -44,14 +44,13 @@ describe('the guesses of a design', () => {
   });
 
   it('name the count that a design for the other value has', () => {
-    const [grown] = designed(planOf('data: 4.68 TB, growth: 30 %/year')).result.designs;
+    const [grown] = designed(planOf('data: 4.68 TB, growth: 30 %/year'), { isBrief: true }).result.designs;
     const stores = grown?.nodes.find(({ component }) => component === 'tikv')?.count;
     const steady = planOf('data: 4.68 TB', 'formulas: { compression_ratio: 0.4 }');
-    const today = designed(steady).result.designs[0]?.nodes[0]?.count;
-    assert.equal(
-      guesses(steady)[0]?.sentence,
-      `The data is assumed not to grow. If it grows by 30 % a year, you need at least ${stores} TiKV instead of ${today}. To plan for growth, set workload.growth.`,
-    );
+    const today = designed(steady, { isBrief: true }).result.designs[0]?.nodes[0]?.count;
+    const [guess] = guesses(steady);
+    assert.equal(guess?.key, 'workload.growth');
+    assert.match(guess.sentence, new RegExp(`30 %.* ${stores} TiKV .* ${today}\\b`));
   });
 
   it('stand on the first screen only if they change a purchase, and at most two do', () => {

@@ -21,9 +21,10 @@ describe('design keeps the leaders in the zone of the application', () => {
     ['tiup', 'zone'],
     ['kubernetes', 'topology.kubernetes.io/zone'],
   ] as const)
-    it(`${platform}: the design meets a p99 that it misses otherwise`, () => {
+    it(`${platform}: the design meets a p99 that it misses otherwise${platform === 'kubernetes' ? ' @all' : ''}`, () => {
       const { result, files: own } = designed(planOf(', zone: w', 'survive: region, p99: 80 ms'), {
         platform,
+        isBrief: true,
       });
       const text = (name: string) => own.find(({ path }) => path === name)?.text ?? '';
       const [leader] = JSON.parse(text('leaders.json'));
@@ -45,7 +46,7 @@ describe('design keeps the leaders in the zone of the application', () => {
 
   it('gives two cities the rules and settings that the edit would write', () => {
     const plan = `version: v4.0.16\nworkload: { data: 100 GB, qps: 1k, zone: z1 }\nobjectives: { survive: zone }\n${catalogue}`;
-    const { files } = designed(plan, { layout: 'two-cities' });
+    const { files } = designed(plan, { layout: 'two-cities', isBrief: true });
     const rulesIn = (all: readonly InputFile[]) => all.find(({ path }) => path === 'leaders.json')?.text;
     assert.match(
       files[0]?.text ?? '',
@@ -55,18 +56,18 @@ describe('design keeps the leaders in the zone of the application', () => {
   });
 
   it('prints the p99 over regions where the plan names no zone', () => {
-    const { result } = designed(planOf('', 'survive: region'));
-    assert.match(stated(result), /across regions, so the p99 latency of its queries is about 1\d\d ms/);
+    const { result } = designed(planOf('', 'survive: region'), { isBrief: true });
+    assert.match(stated(result), /p99 .*\b1\d\d ms/);
   });
 
-  it('misses that p99 where the plan names no zone, and offers to name one', () => {
+  it('misses that p99 where the plan names no zone, and offers to name one @all', () => {
     const { ok, instead } = designed(planOf('', 'survive: region, p99: 80 ms')).result;
     assert.equal(ok, false);
     assert.match(instead[0] ?? '', /`workload\.zone: e`/);
   });
 
   it('writes no rules for a cluster in one zone', () => {
-    const { result, files } = designed(planOf(', zone: w', 'survive: host'));
+    const { result, files } = designed(planOf(', zone: w', 'survive: host'), { isBrief: true });
     assert.deepEqual(Object.keys(result.designs[0]?.nodes[0]?.byZone ?? {}), ['w']);
     assert.deepEqual(
       files.map(({ path }) => path),

@@ -26,7 +26,7 @@ describe('a design', () => {
   ];
   for (const [text, options] of wishes)
     it(`has no finding that asks to change it: ${text.replaceAll('\n', ' ')}${JSON.stringify(options ?? {})}`, () => {
-      const answer = check(designed(text, options).files);
+      const answer = check(designed(text, { ...options, isBrief: true }).files);
       assert.ok(answer.ok);
       const findings = answer.result.files.flatMap((file) => file.findings);
       assert.deepEqual(
@@ -40,7 +40,9 @@ describe('a design', () => {
     const machines = 'i4i.4xlarge; m6i.4xlarge, 200 GB';
     const answered = answerPlan({ path: 'shop.plan.yaml', text }, { machines }, { language: 'en' });
     assert.ok(answered?.options);
-    const written = designed(text, answered.options).files.find(({ path }) => path.endsWith('.plan.yaml'));
+    const written = designed(text, { ...answered.options, isBrief: true }).files.find(({ path }) =>
+      path.endsWith('.plan.yaml'),
+    );
     assert.match(written?.text ?? '', /tikv: \{ type: i4i\.4xlarge, disk: 3750 GB \}/);
     assert.match(written?.text ?? '', /pd: \{ type: m6i\.4xlarge, disk: 200 GB \}/);
   });

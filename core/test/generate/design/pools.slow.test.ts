@@ -5,7 +5,7 @@ import { designed, screenOf } from './wishes';
 describe('the node pools of a design', () => {
   for (const [name, more, plan] of plansWithPools)
     it(`are the machines to buy, and start all Pods: ${name}`, () => {
-      const { result, files } = designed(plan, { platform: 'kubernetes' });
+      const { result, files } = designed(plan, { platform: 'kubernetes', isBrief: true });
       const { nodes = [], pools = [] } = result.designs[0] ?? {};
       assert.equal(pools.map(({ labels }) => labels.dedicated).join(' '), `pd tidb tikv ${more}`);
       const steps = screenOf(result).todo.map(({ text }) => text);

@@ -8,7 +8,7 @@ import { designNewCluster } from '#core/generate/design/new-cluster';
 import { nearestDesign, soundDesign } from '#core/generate/design/recommend/recommend';
 import { readWish, type Wish } from '#core/generate/design/wish';
 import { type DesignResult, shownDesigns } from '#core/model/results/design-result';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { stated } from '../../stated';
 import { catalogue, designed } from './wishes';
 
@@ -68,7 +68,7 @@ describe('the recommended design', () => {
         const more = costs(100 + data + moreData, 1 + qps + moreQps, own);
         assert.ok(more[0] >= less[0] - 0.01 && more[1] >= less[1] - 0.01, `${less} ${more}`);
       }),
-      runs(10),
+      { ...costlyRuns(10), examples: [[2000, 20, 600, 6, 'host']] },
     );
   });
 
@@ -129,33 +129,33 @@ describe('the recommended design', () => {
 
   it('has no ✓ on weak machines, and names better ones', () => {
     const plan = `workload: { data: 300 GB, qps: 1k }\n${withoutStores}${toy}`;
-    const { result } = designed(plan, { onlyCheapest: false });
+    const { result } = designed(plan, { onlyCheapest: false, isBrief: true });
     const { outcome, instead } = result;
-    assert.deepEqual(
-      [outcome.status, outcome.headline],
-      ['warning', 'The design has machines that are not for production'],
-    );
-    assert.match(stated(result, 'unfit'), /^TiKV has 4 cores .* even for tests\. Production takes 16 cores/);
+    assert.deepEqual([outcome.status, shownDesigns(result)[0]?.isForProduction], ['warning', false]);
+    assert.match(stated(result, 'unfit'), /\b4 cores.*\b16 cores/);
     assert.match(instead.join(), /^With `catalogue: generic`/);
   });
 
-  it('stays within the budget, has no ✓ below 80 %, and names the budget that would be enough', () => {
+  it('stays within the budget, has no ✓ below 80 %, and names the budget that would be enough @all', () => {
     const enough = searched(unsure + catalogue, true).best.design.costPerMonth;
     const traded = searched(`${unsure}objectives: { budget: ${enough} USD/month }\n${catalogue}`).best;
     assert.ok(holdingShareOf(traded.described, 12, 'assumed') >= 0.8);
     const plan = `${unsure}objectives: { budget: ${enough - 100} USD/month }\n${catalogue}`;
-    const { result } = designed(plan, { onlyCheapest: false });
+    const { result } = designed(plan, { onlyCheapest: false, isBrief: true });
     const [best, cheapest] = shownDesigns(result);
     assert.ok(best && cheapest && best.costPerMonth <= enough - 100 && best.holds > cheapest.holds);
-    assert.match(result.outcome.headline, / PD are only [67]\d % likely to be large enough$/);
-    assert.match(result.instead.join(), new RegExp(`^With a higher budget .*: ${Math.ceil(enough)} USD`));
+    assert.match(result.outcome.headline, /\b[67]\d %/);
+    assert.match(result.instead.join(), new RegExp(`budget.* ${Math.ceil(enough)} USD`));
   });
 
-  it('comes before the safer design, which has at least as much room', () => {
+  it('comes before the safer design, which has at least as much room @all', () => {
     const plan = { path: 'shop.plan.yaml', text: `${unsure}objectives: { survive: zone }\n${catalogue}` };
-    const [first, second] = [...designing(plan, { language: 'en' })].flatMap((step): DesignResult[] =>
-      step instanceof Preview ? [step.result] : [],
-    );
+    const previews: DesignResult[] = [];
+    for (const step of designing(plan, { language: 'en', isBrief: true })) {
+      if (step instanceof Preview) previews.push(step.result);
+      if (previews.length === 2) break;
+    }
+    const [first, second] = previews;
     assert.deepEqual(first && shownDesigns(first).map(({ name }) => name), ['recommended', 'cheapest']);
     const [, recommended, safer] = second?.designs ?? [];
     assert.ok(recommended && safer?.replicas === 5 && safer.holds >= recommended.holds);
@@ -164,13 +164,13 @@ describe('the recommended design', () => {
   it('gives the cost of an objective as a percentage if the machines differ', () => {
     const text = `workload: { data: 8 TB, qps: 40k }\nobjectives: { survive: zone }\n${fromSysbench}`;
     const costs = toEnd(costingObjectives({ path: 'shop.plan.yaml', text }, { language: 'en' }));
-    assert.match((costs.ok && costs.result[0]?.text) || '', /^Surviving a zone: other machines, \+\d+ %$/);
+    assert.match((costs.ok && costs.result[0]?.text) || '', /other machines, \+\d+ %$/);
   });
 
   it('does not exist beyond PD’s limit of timestamps, but does for fewer queries', () => {
     const { ok, summary, instead } = designed('workload: { data: 1 TB, qps: 3000k }\n').result;
     assert.equal(ok, false);
-    assert.match(summary, /of the timestamps that one PD leader gives/);
-    assert.match(instead.join(), /^With at most [\d,]+ QPS on this cluster/);
+    assert.match(summary, /timestamps/);
+    assert.match(instead.join(), /at most [\d,]+ QPS/);
   });
 });

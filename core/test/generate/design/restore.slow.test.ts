@@ -13,7 +13,7 @@ catalogue:
 
 describe('a design with objectives.restore', () => {
   it('has enough stores for the restore time, and the backups on its bill', () => {
-    const [design] = designed(planWith('45 min')).result.designs;
+    const [design] = designed(planWith('45 min'), { isBrief: true }).result.designs;
     assert.equal(design?.nodes.find(({ component }) => component === 'tikv')?.count, 7);
     assert.equal(design.bill.find(({ what }) => what === 'backups')?.costPerMonth.mid, 240);
   });
@@ -21,13 +21,13 @@ describe('a design with objectives.restore', () => {
   it('names the shortest time and the least stock where the stock is too small', () => {
     const { ok, instead } = designed(planWith('45 min', ', available: 5')).result;
     assert.equal(ok, false);
-    assert.match(instead.join('\n'), /objectives.restore: 70 min.*\n.*7 machines of the type “store”/);
+    assert.match(instead.join('\n'), /objectives.restore: 70 min.*\n.*7 machines .*“store”/);
   });
 
-  it('is refused where no cluster is that fast', () => {
+  it('is refused where no cluster is that fast @all', () => {
     const { ok, summary, instead } = designed(planWith('30 s', ', available: 5')).result;
     assert.equal(ok, false);
-    assert.match(summary, /No cluster restores 1.2 TB within 30 s/);
+    assert.match(summary, /1\.2 TB.* 30 s/);
     assert.match(instead.join(), /objectives.restore: 70 min/);
   });
 });

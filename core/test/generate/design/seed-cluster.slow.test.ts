@@ -41,7 +41,7 @@ function figuresOf({ source, demand, hardware, stores }: Description, role: stri
 
 describe('a seed whose hardware is replaced', () => {
   for (const [name, text, options] of plans)
-    it(`equals the seed that is written as YAML: ${name}`, () => {
+    it(`equals the seed that is written as YAML: ${name}${/^(?:shared|TiFlash)/.test(name) ? ' @all' : ''}`, () => {
       // Only the first seed of a wish is written, so each side has a wish of its own.
       const newWish = () => {
         const wish = readWish({ path: 'a.plan.yaml', text }, { language: 'en', ...options });

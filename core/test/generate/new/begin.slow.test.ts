@@ -6,7 +6,8 @@ import { survive } from '#core/commands/survive';
 import type { StarterAnswers } from '#core/generate/new/answers';
 import { type Beginning, beginCluster } from '#core/generate/new/begin';
 import type { Question } from '#core/generate/new/question';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
+import { someOf } from '../../answers/some-of';
 import { size } from '../../lazy-size/command';
 
 const begin = (answers: StarterAnswers, more = {}): Beginning =>
@@ -43,8 +44,9 @@ const amounts = ['100 GB', '500 GB', '2 TB'];
 describe('a new cluster', () => {
   for (const platform of ['tiup', 'kubernetes']) {
     for (const zones of [1, 2, 3, 4, 5]) {
-      it(`has no finding and survives what was asked for, on ${platform} in ${zones} zones`, () => {
-        for (let machines = zones; machines <= 10; machines++) {
+      it(`has no finding and survives what was asked for, on ${platform} in ${zones} zones${zones !== 1 && zones !== 3 ? ' @all' : ''}`, () => {
+        const counts = Array.from({ length: 11 - zones }, (_, at) => zones + at);
+        for (const machines of someOf(counts, 3)) {
           const possible = machines < 3 ? ['nothing'] : zones < 3 ? ['machine'] : ['machine', 'zone'];
           for (const survival of possible) {
             const data = machines < 3 ? '100 GB' : amounts[machines % amounts.length];
@@ -68,7 +70,7 @@ describe('a new cluster', () => {
       fc.property(drawn, (answers) => assert.equal(fault(answers), undefined)),
       // These are the fewest machines in the most zones, and they do not divide evenly.
       {
-        ...runs(10),
+        ...costlyRuns(10),
         examples: [[{ platform: 'tiup', machines: '11', zones: '5', survive: 'machine', data: '2 TB' }]],
       },
     );
@@ -106,7 +108,7 @@ describe('a new cluster', () => {
       }),
       // The fewest machines that hold this data have no room for a repair.
       {
-        ...runs(20),
+        ...costlyRuns(20),
         examples: [[{ platform: 'tiup', machines: '3', zones: '3', survive: 'machine', data: '22 TB' }]],
       },
     );
@@ -152,14 +154,15 @@ describe('a new cluster', () => {
     });
   }
 
-  it('can be created with the number of machines that it calls enough', () => {
-    for (const platform of ['tiup', 'kubernetes']) {
-      for (const zones of ['1', '3']) {
-        const answers = { ...three, platform, zones, survive: 'machine', data: '20 TB' };
-        const { problem } = questionOf(begin(answers));
-        const [, machines = ''] = /(\d+) machines/.exec(problem ?? '') ?? [];
-        assert.ok('files' in begin({ ...answers, machines }), `${machines} machines`);
-      }
+  it('can be created with the number of machines that it calls enough @all', () => {
+    for (const [platform, zones] of [
+      ['tiup', '3'],
+      ['kubernetes', '1'],
+    ] as const) {
+      const answers = { ...three, platform, zones, survive: 'machine', data: '20 TB' };
+      const { problem } = questionOf(begin(answers));
+      const [, machines = ''] = /(\d+) machines/.exec(problem ?? '') ?? [];
+      assert.ok('files' in begin({ ...answers, machines }), `${machines} machines`);
     }
   });
 

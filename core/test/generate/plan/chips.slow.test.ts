@@ -42,7 +42,7 @@ describe('the chips for a firm answer', () => {
     'only stores': ['pd_servers'],
   };
   for (const name of Object.keys(pasted) as (keyof typeof pasted)[])
-    it(`lead from ${name} to verdicts of survive and size`, () => {
+    it(`lead from ${name} to verdicts of survive and size${['zones and racks', 'one subnet', 'Operator v2', 'TidbCluster without zones'].includes(name) ? ' @all' : ''}`, () => {
       let files: readonly InputFile[] = pasted[name]();
       let page = read(files);
       const seen: string[] = [];
@@ -64,7 +64,7 @@ describe('the chips for a firm answer', () => {
         assert.notEqual(outcome.status, 'unknown', outcome.headline);
     });
 
-  it('leave no assumption that names a key of the plan, once all are answered', () => {
+  it('leave no assumption that names a key of the plan, once all are answered @all', () => {
     let files: readonly InputFile[] = pasted['all components']();
     for (let [chip] = chipsIn(files); chip !== undefined; [chip] = chipsIn(files)) {
       const { key } = chip;

@@ -10,7 +10,7 @@ import { editedVersion, withEdits } from '#core/commands/compare/versions';
 import { weaknessCodes } from '#core/generate/reshape/reshape';
 import { check, survive } from '#core/index';
 import type { InputFile } from '#core/workspace/files';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { restyled } from '../../check/styles/restyle';
 import { size } from '../../lazy-size/library';
 import {
@@ -245,6 +245,21 @@ function agreesWithTheCommands(drawn: Drawn): void {
   );
 }
 
+const example: Drawn = {
+  shape: threeZones,
+  style: {
+    anchors: true,
+    merges: true,
+    flow: 0.3,
+    comments: true,
+    crlf: true,
+    documents: false,
+    json: false,
+  },
+  seed: 1,
+  edits: ['add 1 tidb zone=z1', 'replace machine=10.0.1.1 cpu=48'],
+};
+
 describe('edits of a cluster', function () {
   this.timeout(0);
   it('let a write in two cities commit in the near one, and not in three regions', () => {
@@ -256,7 +271,7 @@ describe('edits of a cluster', function () {
     assert.ok(writeMs('layout two-cities') < writeMs('layout three-regions'));
   });
   it('add no error, and keep the comments and the line ends', () =>
-    fc.assert(fc.property(draws, keepsTheFiles), runs(100, 5)));
+    fc.assert(fc.property(draws, keepsTheFiles), { ...costlyRuns(100, 3), examples: [[example]] }));
   it('give a table that equals the answers of the other commands for the written files', () =>
-    fc.assert(fc.property(draws, agreesWithTheCommands), runs(40, 2)));
+    fc.assert(fc.property(draws, agreesWithTheCommands), { ...costlyRuns(40, 2), examples: [[example]] }));
 });

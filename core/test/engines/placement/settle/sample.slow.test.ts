@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import * as fc from 'fast-check';
+import { cached } from '#core/base/collections/maps';
 import { randomStream } from '#core/base/random';
 import { toEnd } from '#core/base/steps';
 import { matchesConstraints } from '#core/engines/placement/label-constraint';
@@ -32,6 +33,16 @@ function sampled({ view: cluster, usedGib = 50 }: Playable, seed = 1): Sample {
   const rules = cluster.rules.rulesFor('', '');
   const dice = randomStream(seed, 'sample');
   return sampleOf({ view: cluster, rules, dataBytes: usedGib * gib, count, dice });
+}
+
+const samples = new Map<Playable, Sample>();
+const sharedSample = (cluster: Playable) => cached(samples, cluster, () => sampled(cluster));
+
+/** Only in one cluster does PD leave Regions less isolated than they could be. */
+function assertStuckShare({ name }: Playable, { stuckShare }: Sample): void {
+  if (name === 'two stores without a zone, on hosts of their own')
+    assert.equal(Math.round(stuckShare * 100), 32);
+  else assert.equal(stuckShare, 0);
 }
 
 /** The ids of the stores of each Region, ascending. */
@@ -87,7 +98,7 @@ describe('a sample on equal stores', () => {
   for (const cluster of smallClusters.filter(
     ({ view }) => new Set(view.stores.map(regionScoreKeyOf)).size === 1,
   ))
-    it(`${cluster.name}: does not depend on the amount of data`, () => {
+    it(`${cluster.name}: does not depend on the amount of data @all`, () => {
       const [little, much] = [5, 5000].map((usedGib) => sampled({ ...cluster, usedGib }).rows.storeIndexes);
       assert.deepEqual(little, much);
     });
@@ -96,23 +107,24 @@ describe('a sample on equal stores', () => {
 describe('a sample of what a cluster settles to', () => {
   for (const cluster of smallClusters) {
     it(`${cluster.name}: each store holds what the settings lead to`, () => {
-      const { peerShares } = sampled(cluster);
+      const { peerShares } = sharedSample(cluster);
+      assertStuckShare(cluster, sharedSample(cluster));
       peerShares.forEach((share, at) => {
         assert.ok(Math.abs(100 * share - (cluster.peers[at] ?? 0)) < 0.7, `${peerShares}`);
       });
     });
 
-    it(`${cluster.name}: pairs of stores hold the same share as in a full simulation of PD`, () => {
+    it(`${cluster.name}: pairs of stores hold the same share as in a full simulation of PD${trace(cluster) === 0 ? ' @all' : ''}`, () => {
       const plays = [1, 2].map((seed) => played(cluster, 120, seed));
-      assertSamePairs(cluster, plays, sampled(cluster));
+      assertSamePairs(cluster, plays, sharedSample(cluster));
     });
   }
 
   for (const cluster of variedClusters) {
-    it(`${cluster.name}: stores, leaders and pairs match a full simulation of PD`, () => {
+    it(`${cluster.name}: stores, leaders and pairs match a full simulation of PD${trace(cluster) === 0 ? ' @all' : ''}`, () => {
       const count = 100;
       const plays = [1, 2].map((seed) => played(cluster, count, seed));
-      const sample = sampled(cluster);
+      const sample = sharedSample(cluster);
       const mean = (of: (store: Store) => number, at: number) =>
         plays.reduce((sum, { settled }) => sum + of(settled.view.stores[at] ?? blankStore), 0) / 2;
       cluster.view.stores.forEach(({ leaderWeight }, at) => {
@@ -124,23 +136,16 @@ describe('a sample of what a cluster settles to', () => {
         assert.ok(off < 10 * Math.max(1, leaderWeight), `leaders at ${at}: ${off}`);
       });
       assertSamePairs(cluster, plays, sample);
+      assertStuckShare(cluster, sample);
     });
   }
-
-  it('reports how many Regions PD leaves less isolated than they could be', () => {
-    const stuck = [...smallClusters, ...variedClusters].flatMap((cluster) => {
-      const { stuckShare } = sampled(cluster);
-      return stuckShare > 0 ? [`${cluster.name}: ${Math.round(stuckShare * 100)} %`] : [];
-    });
-    assert.deepEqual(stuck, ['two stores without a zone, on hosts of their own: 32 %']);
-  });
 
   it('places leaders as the rules require, and the other leaders evenly', () => {
     const leaders = (name: string) => {
       const cluster = smallClusters.find((each) => each.name === name);
       return cluster === undefined
         ? []
-        : sampled(cluster).leaderShares.map((share) => Math.round(share * 100));
+        : sharedSample(cluster).leaderShares.map((share) => Math.round(share * 100));
     };
     assert.deepEqual(leaders('leaders in z1, followers anywhere'), [50, 50, 0, 0, 0, 0]);
     assert.deepEqual(leaders('voters in z1 and z2, a learner in z3'), [25, 25, 25, 25, 0, 0]);
