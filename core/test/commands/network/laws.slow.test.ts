@@ -8,7 +8,7 @@ import { openToday, versionOf } from '#core/commands/open-proposal';
 import { type InputFile, type NetworkResult, network } from '#core/index';
 import { describeCluster } from '#core/model/description/describe';
 import { meanWaitsOf, type Waits } from '#core/model/network/waits';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { sitedFiles } from '../../model/network/sited';
 
 const layouts = [
@@ -30,6 +30,16 @@ const draws = fc.record({
 });
 
 type Draw = typeof draws extends fc.Arbitrary<infer Drawn> ? Drawn : never;
+
+/** Two zones share a region, and neither the application nor PD's leader is in the middle. */
+const uneven: Draw = {
+  sites: ['x/a', 'x/b', 'y/c', 'z/d'],
+  replicas: 3,
+  times: [2, 30, 50, 32, 48, 70, 1, 1, 1, 1],
+  application: 'a',
+  pdLeader: 'b',
+  replicaRead: 'leader',
+};
 
 const zoneOf = (site: string) => site.split('/').at(-1) ?? '';
 
@@ -104,7 +114,7 @@ describe('the waits on the network', () => {
         for (const [name, ms] of figuresOf(answerTo(filesOf(draw))))
           assert.ok((after.get(name) ?? 0) > ms - tolerance, name);
       }),
-      runs(100),
+      { ...costlyRuns(100, 3), examples: [[uneven, 1, 40]] },
     ));
 
   it('are the same for equal links and for one round trip between all zones and regions', () =>
@@ -117,7 +127,7 @@ describe('the waits on the network', () => {
           figuresOf(answerTo(filesOf(draw, `zone: ${ms} ms, region: ${ms} ms`))),
         );
       }),
-      runs(60),
+      { ...costlyRuns(60, 2), examples: [[uneven]] },
     ));
 
   it('depend neither on the names of the sites nor on their order in the file', () =>
@@ -132,7 +142,7 @@ describe('the waits on the network', () => {
         const renamed = filesOf({ ...draw, sites, application, pdLeader }, undefined, sites.toReversed());
         assertSame(figuresOf(answerTo(renamed)), figuresOf(answerTo(filesOf(draw)), mirrored));
       }),
-      runs(100),
+      { ...costlyRuns(100, 3), examples: [[{ ...uneven, replicaRead: 'closest-replicas' }]] },
     ));
 
   it('are the sum of their hops, and lie within their range', () =>
@@ -147,7 +157,7 @@ describe('the waits on the network', () => {
           assert.ok(ms.low > 0 && ms.low <= ms.mid && ms.mid <= ms.high, kind);
         }
       }),
-      runs(60),
+      { ...costlyRuns(60, 3), examples: [[{ ...uneven, replicas: 5, replicaRead: 'follower' }]] },
     ));
 
   it('are those that the table of leaders and the advice promise, once the edit is made', () =>
@@ -161,6 +171,6 @@ describe('the waits on the network', () => {
         if (draw.application !== undefined) assertGives(files, `leaders zone=${row.site}`, row);
         if (advice?.edit) assertGives(files, advice.edit, advice);
       }),
-      runs(150),
+      { ...costlyRuns(150, 4), examples: [[uneven, 2]] },
     ));
 });

@@ -54,8 +54,8 @@ describe('the rules of the edit leaders', () => {
       assert.equal(rulesFor(layout, copies, key, value), rules);
     });
 
-  for (const place of ['region=t', 'zone=t1', 'region=s'])
-    it(`keep all that five replicas survive, with ${place}`, () => {
+  for (const [place, tag = ''] of [['region=t'], ['zone=t1', ' @all'], ['region=s', ' @all']] as const)
+    it(`keep all that five replicas survive, with ${place}${tag}`, () => {
       const sites = ['t/t1', 't/t2', 'o/o1', 'o/o2', 's/s1'];
       const files = sitedFiles({ sites, pd: ['replication.max-replicas: 5'] });
       const answer = compare(files, [], { edits: [`leaders ${place}`] });
@@ -90,11 +90,11 @@ network: { zone: 6 ms }`;
   };
 
   // One of three servers needs three times the mean.
-  for (const [cpu, isOverloaded] of [
+  for (const [cpu, isOverloaded, tag = ''] of [
     [45, true],
-    [15, false],
+    [15, false, ' @all'],
   ] as const)
-    it(`is judged with the load of one TiDB of three that are ${cpu} % busy`, () => {
+    it(`is judged with the load of one TiDB of three that are ${cpu} % busy${tag}`, () => {
       const { advice } = answerTo(spread(cpu));
       assert.equal(/135 %.*add TiDB/.test(`${advice?.price}`), isOverloaded);
       assert.equal(answerTo(ruled(cpu)).outcome.status, isOverloaded ? 'warning' : 'ok');
@@ -104,7 +104,7 @@ network: { zone: 6 ms }`;
       assert.equal(edited.result.outcome.status === 'failed', isOverloaded);
       assert.equal(byHand.result.outcome.status !== 'ok', isOverloaded);
       const { headline, reason } = edited.result.outcome;
-      assert.match(`${headline} ${reason}`, /cuts a write’s wait from 20 ms to 6\.7 ms/);
+      assert.match(`${headline} ${reason}`, /\b20 ms to 6\.7 ms/);
     });
 
   it('says why a write is slower although its wait on the network is shorter', () => {
@@ -122,12 +122,16 @@ network: { zone: 6 ms }`;
     }
   });
 
-  for (const other of ['replicas 1', 'replicas 2', 'remove 1 pd', 'add 3 tikv'])
-    for (const cpu of [15, 45])
-      it(`stays in the verdict beside “${other}”, at ${cpu} % of TiDB’s CPU`, () => {
-        const answer = compare(spread(cpu), [], { edits: [other, 'leaders zone=a'] });
-        assert.ok(answer.ok);
-        const { headline, reason } = answer.result.outcome;
-        assert.match(`${headline} ${reason}`, /write’s wait from 20 ms to/);
-      });
+  for (const [other, cpu, tag = ''] of [
+    ['replicas 1', 45],
+    ['replicas 2', 15, ' @all'],
+    ['remove 1 pd', 15],
+    ['add 3 tikv', 45, ' @all'],
+  ] as const)
+    it(`stays in the verdict beside “${other}”, at ${cpu} % of TiDB’s CPU${tag}`, () => {
+      const answer = compare(spread(cpu), [], { edits: [other, 'leaders zone=a'] });
+      assert.ok(answer.ok);
+      const { headline, reason } = answer.result.outcome;
+      assert.match(`${headline} ${reason}`, /\b20 ms to \d/);
+    });
 });

@@ -5,8 +5,8 @@ import { listClusters } from '#core/commands/overview/list';
 import { workingOut, workingOutRow } from '#core/commands/overview/row';
 import { survive } from '#core/commands/survive';
 import { survivalOf } from '#core/present/summaries/overview/survival';
-import { runs } from '../../../../tools/mocha/runs';
-import { questions } from '../../answers/agreement/drawn';
+import { costlyRuns } from '../../../../tools/mocha/runs';
+import { questions, tightRepair } from '../../answers/agreement/drawn';
 
 const language = 'en';
 
@@ -25,6 +25,6 @@ describe('a row of overview, which computes only what it shows,', () => {
         const { survives, survival } = short.row;
         assert.deepEqual({ survives, survival }, survivalOf(full.result, language));
       }),
-      runs(150, 10),
+      { ...costlyRuns(150, 3), examples: [[tightRepair]] },
     ));
 });

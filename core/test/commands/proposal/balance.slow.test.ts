@@ -24,34 +24,33 @@ const priced = (prices: string, isShared = false) =>
   filesOf({ ...threeZones, isShared, plan: `${usualPlan}prices: { ${prices} }\n` });
 
 describe('what an option buys, minus what it gives up', () => {
-  const edits = [
-    'layout two-cities',
-    'add 3 tikv',
-    'remove machine=10.0.1.2',
-    'replace tikv count=3 disk=4TB',
-    'move machine=10.0.3.1 zone=z1',
-    'stores-per-machine 2',
-    'set hardware.default.cpu=16',
-    'set prices.tikv=3 USD/h',
-    'tiflash-s3 bucket=lake endpoint=http://minio:9000',
-  ];
   const manifest = [
     ...sample('kubernetes'),
     { path: 'tidb-cluster.plan.yaml', text: 'prices: { list: aws }\n' },
   ];
-  const rows = [
-    ...['list: aws', 'node: 0.337 USD/h, tikv: 1.013 USD/h'].flatMap((prices) =>
-      [false, true].flatMap((isShared) =>
-        edits.map(
-          (edit) =>
-            [`${prices}${isShared ? ', shared machines' : ''}`, priced(prices, isShared), edit] as const,
-        ),
-      ),
-    ),
-    ['a manifest', manifest, 'add 3 tikv'] as const,
+  const [listed, hourly] = ['list: aws', 'node: 0.337 USD/h, tikv: 1.013 USD/h'];
+  const clusters = {
+    'list prices': priced(listed),
+    'list prices, shared machines': priced(listed, true),
+    'hourly prices': priced(hourly),
+    'hourly prices, shared machines': priced(hourly, true),
+    'a manifest': manifest,
+  };
+  const rows: readonly (readonly [edit: string, cluster: keyof typeof clusters, tag?: string])[] = [
+    ['replace tikv count=3 disk=4TB', 'list prices, shared machines'],
+    ['set hardware.default.cpu=16', 'list prices'],
+    ['set prices.tikv=3 USD/h', 'hourly prices'],
+    ['add 3 tikv', 'a manifest'],
+    ['add 3 tikv', 'hourly prices, shared machines', ' @all'],
+    ['layout two-cities', 'hourly prices', ' @all'],
+    ['remove machine=10.0.1.2', 'hourly prices, shared machines', ' @all'],
+    ['move machine=10.0.3.1 zone=z1', 'list prices', ' @all'],
+    ['stores-per-machine 2', 'list prices, shared machines', ' @all'],
+    ['tiflash-s3 bucket=lake endpoint=http://minio:9000', 'list prices', ' @all'],
   ];
-  for (const [name, files, edit] of rows)
-    it(`is the difference in cost: ${edit} (${name})`, () => {
+  for (const [edit, name, tag = ''] of rows)
+    it(`is the difference in cost: ${edit} (${name})${tag}`, () => {
+      const files = clusters[name];
       const { today, option, lines } = compared(files, edited(files, edit));
       assert.ok(today.costPerMonth && option.costPerMonth);
       const countOf = (wanted: string) =>

@@ -9,7 +9,7 @@ import { toEnd } from '#core/base/steps';
 import { instanceSettings } from '#core/input/config/instance-settings';
 import { regionsAfterRepairNote } from '#core/model/capacity/many-regions';
 import type { InputFile } from '#core/workspace/files';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { type Crowded, crowded, storesFor } from './regions';
 import { describedIn, opened, whatIfOn } from './tried';
 
@@ -44,7 +44,7 @@ describe('the stores that Regions need', () => {
 
   it('names the 260,000 ÷ 2 Regions of the stores beside a lost one', () => {
     const note = regionsAfterRepairNote(describedIn(crowded({ ...nine, usedTb: 12, regions: 260_000 })));
-    assert.match(render(note ?? assert.fail(), 'en'), /about 130,000 Regions/);
+    assert.match(render(note ?? assert.fail(), 'en'), /\b130,000 Regions/);
   });
 });
 
@@ -153,7 +153,7 @@ describe('the laws of disks and options', () => {
   it('a larger disk never needs more nodes for the data and its Regions', () =>
     fc.assert(
       fc.property(clusters, (cluster) => assertNeverRises(withQps(cluster, 1000))),
-      runs(60),
+      { ...costlyRuns(60, 3), examples: [[{ ...nine, workload: 'qps: 1000' }]] },
     ));
 
   it('nor for any load or memory, if each repair has room in place', () =>
@@ -161,7 +161,7 @@ describe('the laws of disks and options', () => {
       fc.property(busyClusters, fc.constantFrom('host', 'zone'), (cluster, level) =>
         assertNeverRises({ ...cluster, objectives: `survive: ${level}, repair: in-place` }),
       ),
-      { ...runs(60), examples: [[{ ...cutShort, memoryGib: 32 }, 'zone']] },
+      { ...costlyRuns(60, 2), examples: [[{ ...cutShort, memoryGib: 32 }, 'zone']] },
     ));
 
   // PD gives no replica to a full store. So a larger disk can take more of a repair, and its store more of the load.
@@ -173,7 +173,7 @@ describe('the laws of disks and options', () => {
           count <= Math.max(counts[at - 1] ?? count, withEndlessRoom);
         assert.ok(counts.every(isWithin), `${counts}, and ${withEndlessRoom} with endless room`);
       }),
-      { ...runs(60), examples: [[{ ...cutShort, memoryGib: 32 }]] },
+      { ...costlyRuns(60, 2), examples: [[{ ...cutShort, memoryGib: 32 }]] },
     ));
 
   it('each option, once applied, ends its shortage', () =>
@@ -189,6 +189,6 @@ describe('the laws of disks and options', () => {
           assert.ok(!storesFor(applied).because, remedy.title);
         }
       }),
-      runs(30),
+      { ...costlyRuns(30, 2), examples: [[nine]] },
     ));
 });

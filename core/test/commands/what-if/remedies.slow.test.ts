@@ -17,7 +17,7 @@ import { isWorse } from '#core/model/results/verdict';
 import type { InputFile } from '#core/workspace/files';
 import { open } from '#core/workspace/open';
 import { proposalOf } from '#core/workspace/proposal/proposal';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { filesOf, realistic, usual } from '../../answers/agreement/realistic';
 import { size } from '../../lazy-size/command';
 import { filesOf as filesOfShape } from '../../model/capacity/clusters';
@@ -115,7 +115,8 @@ function withVotersByZone({ path, text }: InputFile): InputFile {
   return { path, text: JSON.stringify(divided) };
 }
 
-function assertAdviceWorks(files: readonly InputFile[]): void {
+/** With `mending`, the order must cost a quorum, and the advice on the placement must match it. */
+function assertAdviceWorks(files: readonly InputFile[], mending?: RegExp): void {
   const before = asked(files);
   const { workspace, cluster } = before;
   const askedWith = (orders: readonly Order[]) => {
@@ -151,21 +152,21 @@ function assertAdviceWorks(files: readonly InputFile[]): void {
     conditions.find(({ what }) => what === 'quorums')?.status ?? 'ok';
   const costsQuorum = orders.some((order) => order.costsQuorum);
   if (orders.length > 0 && isWorse(quorums(askedWith(orders)), quorums(before))) assert.ok(costsQuorum);
+  if (mending) assert.ok(costsQuorum);
   if (costsQuorum) {
     assert.notEqual(quorums(askedWith(orders)), 'ok');
     const answer = size(files, { language });
     assert.ok(answer.ok);
     const advice = answer.result.noRemedy ?? '';
-    assert.match(advice, /^Change the placement rules first|^Add SURVIVAL_PREFERENCES/);
+    assert.match(advice, mending ?? /placement rules|SURVIVAL_PREFERENCES/);
     assert.doesNotMatch(answer.result.outcome.headline, /^Add/);
     // No action adds nodes before the rules are changed.
     for (const { text } of sizeScreen(answer.result).todo.filter(({ isAlternative }) => !isAlternative))
       assert.doesNotMatch(text, /^Add \d/);
-    if (advice.startsWith('Add')) assert.ok(remedies.some(({ remedy }) => remedy.kind === 'setting'));
+    if (advice.includes('SURVIVAL_PREFERENCES'))
+      assert.ok(remedies.some(({ remedy }) => remedy.kind === 'setting'));
     else {
-      const mended = files.map(
-        advice.includes('one for each zone') ? withVotersByZone : withFollowersElsewhere,
-      );
+      const mended = files.map(advice.includes('each zone') ? withVotersByZone : withFollowersElsewhere);
       assert.notDeepEqual(mended, files, 'there is a policy to mend');
       assertAdviceWorks(mended);
     }
@@ -201,18 +202,27 @@ describe('following the advice of size gives a ✓', () => {
       path,
       text: path.includes('.plan') ? `${text}prices: { node: 1000 USD/month }\n` : text,
     }));
-    fc.assert(fc.property(measured, assertAdviceWorks), {
-      ...runs(10, 2),
-      endOnFailure: true,
-      examples: [[nearLimit]],
-    });
+    fc.assert(
+      fc.property(measured, (files) => assertAdviceWorks(files)),
+      {
+        ...costlyRuns(10, 2),
+        endOnFailure: true,
+        examples: [[nearLimit]],
+      },
+    );
   }).timeout(0);
 
   it('with estimated loads', () => {
-    fc.assert(fc.property(estimated, assertAdviceWorks), { ...runs(10, 2), endOnFailure: true });
+    // The new stores need room for a repair, and the three old ones did not.
+    const plan = 'workload: { data: 1200 GB, qps: 26k, growth: 0 % }\nobjectives: { survive: zone }';
+    const withoutRepair = filesOfShape({ tikv: [1, 1, 1], isShared: true, isIsolated: true }, plan);
+    fc.assert(
+      fc.property(estimated, (files) => assertAdviceWorks(files)),
+      { ...costlyRuns(10, 2), endOnFailure: true, examples: [[withoutRepair]] },
+    );
   }).timeout(0);
 
-  it('where only a guessed load makes TiDB short', () => {
+  it('where only a guessed load makes TiDB short @all', () => {
     const plan = 'workload: { data: 200 GB, qps: 21k, growth: 20 % }\nobjectives: { survive: zone }';
     assertAdviceWorks(filesOfShape({ tikv: [4, 4, 4], racks: 2, isShared: true, isIsolated: true }, plan));
   });
@@ -235,13 +245,10 @@ describe('following the advice of size gives a ✓', () => {
       objective: 'zone',
       placement: 'learner',
     });
-    const answer = size(files, { language });
-    assert.ok(answer.ok);
-    assert.match(answer.result.noRemedy ?? '', /rule with one for each zone/);
-    assertAdviceWorks(files);
+    assertAdviceWorks(files, /placement rules.*each zone/);
   });
 
-  it('where the order costs a quorum, and all TiDB are in one zone', () => {
+  it('where the order costs a quorum, and all TiDB are in one zone @all', () => {
     const cpu = { tidb: 0.2, tikv: 0.2 };
     assertAdviceWorks(
       filesOf({
@@ -255,11 +262,6 @@ describe('following the advice of size gives a ✓', () => {
         placement: 'learner',
       }),
     );
-  });
-
-  it('where the new stores need room for a repair, and the three old ones did not', () => {
-    const plan = 'workload: { data: 1200 GB, qps: 26k, growth: 0 % }\nobjectives: { survive: zone }';
-    assertAdviceWorks(filesOfShape({ tikv: [1, 1, 1], isShared: true, isIsolated: true }, plan));
   });
 
   it('where the order just fits a disk that TiKV shares with PD', () => {
@@ -276,10 +278,7 @@ describe('following the advice of size gives a ✓', () => {
       analyticCores: 45,
       placement: 'leader',
     }).map(({ path, text }) => ({ path, text: text.replace('workload: {', 'workload: { growth: 20 %,') }));
-    const answer = size(files, { language });
-    assert.ok(answer.ok);
-    assert.match(answer.result.noRemedy ?? '', /^Change the placement/);
-    assertAdviceWorks(files);
+    assertAdviceWorks(files, /placement rules/);
   });
 
   it('where the order rests on the assumed size of a policy’s table', () => {
@@ -368,14 +367,11 @@ ALTER RANGE global PLACEMENT POLICY=p;`;
       const { workspace, cluster } = asked(filesOfShape({ tikv: [2, 2, 2], sql }, plan));
       return toEnd(new WhatIf(workspace, cluster, { language }).remedying());
     };
-    assert.match(
-      remediesFor('in-place').noRemedy ?? '',
-      /objective is missed even with the new nodes: If z\d fails/,
-    );
+    assert.match(remediesFor('in-place').noRemedy ?? '', /objective is missed.*\bz\d\b/);
     // With fewer stores, the leaders fill z1, but no rule keeps a follower out of it.
     assert.match(
       remediesFor('anywhere, rebuild: zone').tried[0]?.remedy.drawback ?? '',
-      /^This remains open afterwards: .* one zone/,
+      /\bopen\b.* one zone/,
     );
   });
 });

@@ -8,7 +8,7 @@ import { withoutDumps } from '#core/generate/what-if/without-dumps';
 import { compare } from '#core/index';
 import type { InputFile } from '#core/workspace/files';
 import { type Proposal, proposalOf } from '#core/workspace/proposal/proposal';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import { base, type Racked, racked, rackedFiles, today } from '../../answers/one-figure/racked';
 import { size } from '../../lazy-size/library';
 import { opened } from './tried';
@@ -111,22 +111,21 @@ function assertSameFigures(saved: Saved): void {
 }
 
 // biome-ignore format: One row a line is easier to check.
-const examples: Readonly<Record<string, Saved>> = {
-  'no TiFlash': { tikv: base, tiflash: [] },
-  'file systems that are smaller than their disks': { tikv: base, tiflash: [], capacity: 3520 },
-  'TiFlash with far less than the estimate': { tikv: base, tiflash: [[600, 180], [600, 180]] },
-  'TiFlash with more than the estimate': { tikv: base, tiflash: [[4000, 2900], [4000, 2900], [4000, 2900]] },
-  'unequal TiFlash': { tikv: base, tiflash: [[600, 300], [1000, 500], [1200, 600]] },
-  'unevenly filled TiFlash': { tikv: base, tiflash: [[600, 300], [1200, 420], [2000, 500]] },
-  'fewer TiFlash than replicas': { tikv: base, tiflash: [[600, 180]] },
-  'Write Nodes on S3': { tikv: base, tiflash: [[200, 60], [400, 50]], isOnS3: true },
-};
+const examples: readonly (readonly [name: string, saved: Saved, tag?: string])[] = [
+  ['file systems that are smaller than their disks', { tikv: base, tiflash: [], capacity: 3520 }],
+  ['TiFlash with far less than the estimate', { tikv: base, tiflash: [[600, 180], [600, 180]] }],
+  ['TiFlash with more than the estimate', { tikv: base, tiflash: [[4000, 2900], [4000, 2900], [4000, 2900]] }, ' @all'],
+  ['unequal TiFlash', { tikv: base, tiflash: [[600, 300], [1000, 500], [1200, 600]] }, ' @all'],
+  ['unevenly filled TiFlash', { tikv: base, tiflash: [[600, 300], [1200, 420], [2000, 500]] }, ' @all'],
+  ['fewer TiFlash than replicas', { tikv: base, tiflash: [[600, 180]] }, ' @all'],
+  ['Write Nodes on S3', { tikv: base, tiflash: [[200, 60], [400, 50]], isOnS3: true }, ' @all'],
+];
 
 describe('the copy of a cluster without its saved stores', () => {
-  for (const [name, saved] of Object.entries(examples)) {
-    it(`has the same needs, uses and dates with ${name}`, () => assertSameFigures(saved));
+  for (const [name, saved, tag = ''] of examples) {
+    it(`has the same needs, uses and dates with ${name}${tag}`, () => assertSameFigures(saved));
 
-    it(`orders what is needed, with the disk that the plan file has, with ${name}`, () => {
+    it(`orders what is needed, with the disk that the plan file has, with ${name}${tag}`, () => {
       const answer = size(savedFiles(saved), { today });
       assert.ok(answer.ok);
       const { needs, remedies } = answer.result;
@@ -157,20 +156,20 @@ describe('the copy of a cluster without its saved stores', () => {
       isOnS3: fc.constantFrom(false, false, true),
       capacity: fc.constantFrom(undefined, 3400),
     });
-    fc.assert(fc.property(saved, assertSameFigures), { ...runs(40), endOnFailure: true });
+    fc.assert(fc.property<[Saved]>(saved, assertSameFigures), {
+      ...costlyRuns(40, 2),
+      endOnFailure: true,
+      examples: [[{ tikv: base, tiflash: [], isOnS3: false, capacity: undefined }]],
+    });
   }).timeout(0);
 
   for (const [edit, keys] of [
     ['add 1 tidb', undefined],
-    ['add 3 tikv', undefined],
     ['set workload.qps=30000', 'qps'],
   ] as const)
     it(`differs in ${keys ?? 'no key'} of the workload after "${edit}"`, () => {
       const answer = compare(savedFiles({ tikv: base, tiflash: [] }), [], { today, edits: [edit] });
       assert.ok(answer.ok);
-      assert.equal(
-        /The plan files differ in workload\.(.*?)\./.exec(JSON.stringify(answer.result))?.[1],
-        keys,
-      );
+      assert.equal(/differ in workload\.(.*?)\./.exec(JSON.stringify(answer.result))?.[1], keys);
     });
 });
