@@ -39,7 +39,8 @@ export class Editing {
         workspace: { codeLens: { refreshSupport: true } },
         textDocument: { publishDiagnostics: { relatedInformation: true, versionSupport: true } },
       },
-      initializationOptions: { showsVerdict: true, runsCommands: true },
+      // In a trusted folder the server would start git, whose answer comes after a real time.
+      initializationOptions: { showsVerdict: true, runsCommands: true, untrusted: true },
     });
     return new Editing(client, time, texts);
   }
