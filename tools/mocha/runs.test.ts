@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { examplesSuffice, runs } from './runs';
+import { examplesSuffice, runs, someOf } from './runs';
 
 describe('the inputs of a property', () => {
   /** Examples are negative, and drawn inputs are not. */
@@ -75,4 +75,16 @@ describe('the inputs of a property', () => {
         () => fc.assert(fc.property(fc.nat(), law), { numRuns, examples: examplesOf(2) }),
         message,
       ));
+});
+
+describe('the rows of a sweep', () => {
+  const rows = [0, 1, 2, 3, 4, 5, 6, 7];
+  for (const [count, expected] of [
+    [2, [0, 4]],
+    [3, [0, 3, 6]],
+    [8, rows],
+    [20, rows],
+  ] as const)
+    it(`are ${expected} if ${count} are wanted, and all in a deep run`, () =>
+      assert.deepEqual(someOf(rows, count), process.env.PROPERTY_FACTOR ? rows : expected));
 });

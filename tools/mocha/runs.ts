@@ -13,6 +13,12 @@ export function runs(count: number, usualCount = count / 10): { readonly numRuns
   return { numRuns: Math.max(fewestInputs, Math.round(factor > 0 ? count * factor : usualCount)) };
 }
 
+/** Returns `usualCount` evenly spaced rows of a generated sweep. A deep run gets all of them. */
+export function someOf<Row>(rows: readonly Row[], usualCount: number): Row[] {
+  const { numRuns } = runs(rows.length, usualCount);
+  return rows.filter((_, at) => (at * numRuns) % rows.length < numRuns);
+}
+
 /**
  * Works like `runs`, for a property whose inputs are too costly for a landing. There it checks only its `examples`, or
  * one drawn input if it has none.

@@ -5,8 +5,7 @@ import fc from 'fast-check';
 import { cached } from '#core/base/collections/maps';
 import { analyse } from '#core/check/analyse';
 import { checkedFilesOf } from '#core/check/check';
-import { costlyRuns } from '../../../tools/mocha/runs';
-import { someOf } from '../answers/some-of';
+import { costlyRuns, someOf } from '../../../tools/mocha/runs';
 
 /** Faults that their own lines show: no setting elsewhere brings them or takes them away. */
 const planted = {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { exampleFiles } from '#core/check/example-files';
 import { documentedRules } from '#core/rules/documented';
 import type { InputFile } from '#core/workspace/files';
-import { someOf } from '../answers/some-of';
+import { someOf } from '../../../tools/mocha/runs';
 import { pagesOf } from '../examples/pages';
 import { eachFix } from './harm';
 

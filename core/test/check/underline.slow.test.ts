@@ -3,7 +3,7 @@ import { sourceOf } from '#core/base/text/tree/place';
 import { analyse } from '#core/check/analyse';
 import { exampleFiles } from '#core/check/example-files';
 import { documentedRules } from '#core/rules/documented';
-import { someOf } from '../answers/some-of';
+import { someOf } from '../../../tools/mocha/runs';
 import { pagesOf } from '../examples/pages';
 
 describe('no finding underlines several lines @all', () => {

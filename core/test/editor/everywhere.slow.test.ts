@@ -6,7 +6,7 @@ import { topologyCompletions } from '#core/editor/completion/complete';
 import { contextAt } from '#core/editor/context/context-at';
 import { hoverContextAt } from '#core/editor/hover/context';
 import { topologyHover } from '#core/editor/hover/hover';
-import { someOf } from '../answers/some-of';
+import { someOf } from '../../../tools/mocha/runs';
 
 const samples = readdirSync('samples', { recursive: true, encoding: 'utf8' })
   // `one-letter` has a misspelt key on purpose.

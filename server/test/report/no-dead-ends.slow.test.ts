@@ -8,8 +8,8 @@ import { change } from '#core/index';
 import { changePage } from '#server/report/change-page';
 import { importPage } from '#server/report/import-page';
 import { reportPage } from '#server/report/page';
-import { someOf } from '../../../core/test/answers/some-of';
 import { eachValueOnce } from '../../../tools/mocha/combinations';
+import { someOf } from '../../../tools/mocha/runs';
 import { display } from '../pasted';
 import { reportData, textOf, topologyText } from './fixture';
 

@@ -4,11 +4,10 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import type { CodeAction, Diagnostic } from 'vscode-languageserver';
 import { coveredText } from '#core/base';
-import { someOf } from '../../../core/test/answers/some-of';
-import { costlyRuns, runs } from '../../../tools/mocha/runs';
+import { costlyRuns, runs, someOf } from '../../../tools/mocha/runs';
 import { Desk } from '../cli/command';
 import { LanguageClient } from '../lsp/language-client';
-import { marked, planted } from './planted';
+import { marked, type Planted, planted } from './planted';
 
 const inFormats = (line: string, ...formats: string[]) =>
   formats.map((format) => `${line} --format ${format}`);
@@ -31,28 +30,25 @@ const questionsAbout = (path: string) =>
 
 const changeOf = (files: string) => inFormats(`change ${files}`, 'text', 'json', 'markdown');
 
-/** Every command in every format. */
+/** Every command in every format. A file with the ending `.txt` gets the same findings, but no search for slips. */
 const eachOnce = [
-  ...checksOf('crowded.yaml'),
-  ...questionsAbout('crowded.yaml'),
+  ...checksOf('faulty.yaml.txt'),
+  ...questionsAbout('faulty.yaml.txt'),
   ...changeOf('today.yaml wanted.yaml'),
   ...inFormats('simulate wanted.yaml --fail FAILURE --html out/page', 'text', 'json'),
   'design wanted.plan.yaml --from wanted.yaml --html out/page --format json',
-  'import faulty.yaml',
-  'demo crowded.yaml --html out/page',
+  'import faulty.yaml.txt',
+  'demo faulty.yaml.txt --html out/page',
   'demo wanted.yaml --tour',
 ];
 
-const variants = [
-  ...checksOf('broken.yaml'),
-  ...['wanted.yaml', 'broken.yaml'].flatMap(questionsAbout),
-  ...['wanted.yaml today.yaml', 'today.yaml faulty.yaml', 'today.yaml broken.yaml'].flatMap(changeOf),
-];
+const variants = [...questionsAbout('wanted.yaml'), ...changeOf('wanted.yaml today.yaml')];
 
 /** These search for slips, which takes ten times as long as the rest of a command. */
 const searching = [
-  ...['faulty.yaml', 'wanted.yaml'].flatMap(checksOf),
-  ...questionsAbout('faulty.yaml'),
+  ...['faulty.yaml', 'wanted.yaml', 'broken.yaml'].flatMap(checksOf),
+  ...['faulty.yaml', 'broken.yaml'].flatMap(questionsAbout),
+  ...['today.yaml faulty.yaml', 'today.yaml broken.yaml'].flatMap(changeOf),
   'demo faulty.yaml --html out/page',
 ];
 
@@ -65,13 +61,25 @@ const searchingOnce = [
 const forExample = [
   ...eachOnce,
   searchingOnce,
-  'check broken.yaml',
-  'check broken.yaml --fix --dry-run',
-  'survive broken.yaml --all',
-  'change today.yaml faulty.yaml',
+  'check broken.yaml.txt',
+  'check broken.yaml.txt --fix --dry-run',
+  'survive broken.yaml.txt --all',
+  'change today.yaml faulty.yaml.txt',
 ];
 
 const forDrawnFiles = [...someOf([...eachOnce, ...variants], 12), ...someOf(searching, 2)];
+
+type Opened = readonly (readonly [stage: keyof Planted, name: string])[];
+
+const openedOfExample: Opened = [
+  ['faulty', 'topology.yaml'],
+  ['broken', 'topology.yaml.txt'],
+];
+
+const openedOfDrawnFiles: Opened = someOf(
+  (['wanted', 'faulty', 'broken'] as const).map((stage) => [stage, 'topology.yaml'] as const),
+  2,
+);
 
 const plan = 'workload: { data: 10 GB }\nhardware: { tikv: { cpu: 16, memory: 64 GiB, disk: 2 TB } }\n';
 
@@ -79,6 +87,10 @@ const failures: Readonly<Record<string, string>> = {
   TiUP: 'machine=10.0.0.4',
   Kubernetes: 'store=orders-tikv-0',
 };
+
+/** Gives a YAML file its own folder, because the manifests of one folder are read together. A plan stays with its cluster. */
+const inOwnFolder = (word: string) =>
+  word.includes('.yaml') ? `${word.replace(/(?:\.plan)?\.yaml/, '')}/${word}` : word;
 
 const wordsOf = ({ message, relatedInformation }: Diagnostic) => [message, relatedInformation];
 
@@ -105,14 +117,20 @@ describe('planted secrets', function () {
     });
 
     it(`stay out of all that the commands print and write for ${platform}`, () => {
-      const desk = new Desk().write({ 'wanted.plan.yaml': plan });
+      const desk = new Desk().write({ [inOwnFolder('wanted.plan.yaml')]: plan });
       const folder = join(desk.folder, 'out');
       fc.assert(
         fc.property(files, fc.constant(forDrawnFiles), (texts, lines) => {
-          desk.write(Object.fromEntries(Object.entries(texts).map(([name, text]) => [`${name}.yaml`, text])));
+          for (const [name, text] of Object.entries(texts))
+            desk.write({ [inOwnFolder(`${name}.yaml`)]: text, [inOwnFolder(`${name}.yaml.txt`)]: text });
           for (const line of lines) {
             mkdirSync(folder);
-            const { out, err } = desk.run(line.replace('FAILURE', failures[platform] ?? '').split(' '));
+            const { out, err } = desk.run(
+              line
+                .replace('FAILURE', failures[platform] ?? '')
+                .split(' ')
+                .map(inOwnFolder),
+            );
             assert.doesNotMatch(
               err,
               /crashed|flag|failure domain|wanted.yaml has errors/i,
@@ -135,14 +153,10 @@ describe('planted secrets', function () {
     it(`stay out of hovers, diagnostics, the titles of actions and the report for ${platform}`, async () => {
       const client = await LanguageClient.ready();
       await fc.assert(
-        fc.asyncProperty(files, async ({ wanted, faulty, crowded, broken }) => {
-          // Only this file adds the findings about slips, and a hover would repeat their messages.
-          const searched = client.open(faulty);
-          const { items } = await client.pull(searched);
-          assertHidden(JSON.stringify(items.map(wordsOf), undefined, 1), 'the diagnostics');
-          client.close(searched);
-          for (const text of [crowded, wanted, broken]) {
-            const uri = client.open(text);
+        fc.asyncProperty(files, fc.constant(openedOfDrawnFiles), async (texts, opened) => {
+          for (const [stage, name] of opened) {
+            const text = texts[stage];
+            const uri = client.open(text, name);
             const diagnostics = (await client.pull(uri)).items;
             const lines = text.split('\n');
             const range = { start: { line: 0, character: 0 }, end: { line: lines.length, character: 0 } };
@@ -150,11 +164,11 @@ describe('planted secrets', function () {
               range,
               context: { diagnostics: [] },
             });
-            // The keys `x0` to `x100` only crowd the file.
-            const hovers = lines.flatMap((line, at) =>
-              [...line.matchAll(/(?<![\w.-])(?!x\d+:)[\w.-]+:|zq9a/gi)].map(({ index }) =>
-                client.ask('textDocument/hover', uri, { position: { line: at, character: index } }),
-              ),
+            const positions = lines.flatMap((line, at) =>
+              [...line.matchAll(/[\w.-]+:|zq9a/gi)].map(({ index }) => ({ line: at, character: index })),
+            );
+            const hovers = someOf(positions, 40).map((position) =>
+              client.ask('textDocument/hover', uri, { position }),
             );
             const shown = [
               diagnostics.map(wordsOf),
@@ -167,7 +181,7 @@ describe('planted secrets', function () {
             client.close(uri);
           }
         }),
-        { ...costlyRuns(3, 2), examples: [[example()]] },
+        { ...costlyRuns(3, 2), examples: [[example(), openedOfExample]] },
       );
       await client.stop();
     });

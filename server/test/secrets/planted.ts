@@ -35,12 +35,7 @@ export interface Planted {
   readonly wanted: string;
   /** With misspelt keys, and secrets where a rule has something to say about them. */
   readonly faulty: string;
-  /**
-   * The same with so many unknown keys that no slip is searched for. That search checks the file up to 120 times, in
-   * each command.
-   */
-  readonly crowded: string;
-  /** Crowded too, with a syntax error, and secrets that lack their quotes. */
+  /** With a syntax error, and secrets that lack their quotes. */
   readonly broken: string;
 }
 
@@ -216,9 +211,6 @@ function written(value: object, pick: Pick): string {
   return document.toString({ lineWidth: pick([0, 60]) }).replace(/(?<=: )Zq9inBraces/, '{$&}');
 }
 
-/** A file with more than 100 symptoms is not searched for slips. */
-const unknownKeys = Array.from({ length: 101 }, (_, at) => `x${at}: 1\n`).join('');
-
 function plant(pick: Pick, documents: (stage: Stage) => object[]): Planted {
   const { word } = writers(pick);
   const text = (stage: Stage) =>
@@ -228,14 +220,11 @@ function plant(pick: Pick, documents: (stage: Stage) => object[]): Planted {
   const start = pick(['', '"', "'", '*', '@', '[', '{', '%', '|', '`']);
   const unquoted = `\nglobal:\n${pick(['  ', '\t'])}password${pick([': ', ':', '：'])}${start}${word()}\n  a: b: c\n`;
   const faulty = text('faulty');
-  // They end the first document, so that the findings about secrets come before theirs.
-  const crowded = faulty.replace(/(?<=\n)(?=---\n)|$/, unknownKeys);
   return {
     today: text('today'),
     wanted: text('wanted'),
     faulty,
-    crowded,
-    broken: crowded.replace('\n', () => unquoted),
+    broken: faulty.replace('\n', () => unquoted),
   };
 }
 

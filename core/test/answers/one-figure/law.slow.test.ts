@@ -2,8 +2,7 @@ import { strict as assert } from 'node:assert';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { costlyRuns } from '../../../../tools/mocha/runs';
-import { someOf } from '../some-of';
+import { costlyRuns, someOf } from '../../../../tools/mocha/runs';
 import { disagreements } from './law';
 import { base, type Racked, racked, rackedFiles, today } from './racked';
 

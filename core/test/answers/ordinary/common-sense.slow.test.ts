@@ -7,8 +7,8 @@ import { comparingVersions } from '#core/commands/compare/compare';
 import { otherVersion } from '#core/commands/compare/versions';
 import { openToday } from '#core/commands/open-proposal';
 import { simulate } from '#core/index';
+import { someOf } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/library';
-import { someOf } from '../some-of';
 import {
   descriptionOf,
   filesOf,

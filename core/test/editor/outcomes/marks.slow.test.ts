@@ -10,9 +10,8 @@ import { type InputFile, simulate } from '#core/index';
 import { width } from '#core/model/results/width';
 import { openWorkspace } from '#core/workspace/workspace';
 import { eachValueOnce } from '../../../../tools/mocha/combinations';
-import { runs } from '../../../../tools/mocha/runs';
+import { runs, someOf } from '../../../../tools/mocha/runs';
 import { questions } from '../../answers/agreement/drawn';
-import { someOf } from '../../answers/some-of';
 
 function filesOf(sample: string): InputFile[] {
   return readdirSync(`samples/${sample}`, { recursive: true, encoding: 'utf8' })

@@ -6,8 +6,7 @@ import { survive } from '#core/commands/survive';
 import type { StarterAnswers } from '#core/generate/new/answers';
 import { type Beginning, beginCluster } from '#core/generate/new/begin';
 import type { Question } from '#core/generate/new/question';
-import { costlyRuns } from '../../../../tools/mocha/runs';
-import { someOf } from '../../answers/some-of';
+import { costlyRuns, someOf } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/command';
 
 const begin = (answers: StarterAnswers, more = {}): Beginning =>

@@ -8,7 +8,7 @@ import { documentedRules } from '#core/rules/documented';
 import type { InputFile } from '#core/workspace/files';
 import { planPath } from '#core/workspace/plans';
 import { openWorkspace } from '#core/workspace/workspace';
-import { someOf } from '../../answers/some-of';
+import { someOf } from '../../../../tools/mocha/runs';
 import { pagesOf } from '../../examples/pages';
 
 const zones = `server_configs:

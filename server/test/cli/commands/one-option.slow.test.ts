@@ -8,7 +8,7 @@ import { quickRemedies } from '#core/commands/size';
 import { sizeLenses } from '#core/editor';
 import { chosenRemedy, type SizeResult } from '#core/model';
 import { open } from '#core/workspace/open';
-import { someOf } from '../../../../core/test/answers/some-of';
+import { someOf } from '../../../../tools/mocha/runs';
 import { runInProcess } from '../in-process';
 
 const folder = 'server/test/acceptance/size';

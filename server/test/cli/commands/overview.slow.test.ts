@@ -4,8 +4,8 @@ import { toEnd } from '#core/base';
 import { analyse } from '#core/check';
 import { check, type InputFile, overview, survive } from '#core/index';
 import { chosenRemedy, formatOutcome } from '#core/model';
-import { someOf } from '../../../../core/test/answers/some-of';
 import { size } from '../../../../core/test/lazy-size/library';
+import { someOf } from '../../../../tools/mocha/runs';
 import { verdict } from '../../../src/lsp/work/verdict';
 
 const today = '2027-01-04';

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
-import { someOf } from '../../../../core/test/answers/some-of';
+import { someOf } from '../../../../tools/mocha/runs';
 import {
   type Answer,
   ask,

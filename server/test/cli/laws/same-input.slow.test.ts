@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { readdirSync } from 'node:fs';
-import { someOf } from '../../../../core/test/answers/some-of';
+import { someOf } from '../../../../tools/mocha/runs';
 import {
   type Answer,
   ask,

@@ -4,8 +4,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { sizeLazily } from '#core/commands/library/size';
 import type { SizeResult } from '#core/index';
 import { sizeSummary } from '#core/present/summaries/size';
-import { someOf } from '../../../../core/test/answers/some-of';
 import { eachValueOnce } from '../../../../tools/mocha/combinations';
+import { someOf } from '../../../../tools/mocha/runs';
 import { answersOf, assertAnswersFit, resultOf } from './answers';
 import { print } from './one-screen';
 

@@ -6,9 +6,8 @@ import { groupBy } from '#core/base/collections/maps';
 import type { InputFile } from '#core/index';
 import { width } from '#core/model/results/width';
 import { questions, tightRepair } from '../../../../core/test/answers/agreement/drawn';
-import { someOf } from '../../../../core/test/answers/some-of';
 import { eachPair } from '../../../../tools/mocha/combinations';
-import { costlyRuns } from '../../../../tools/mocha/runs';
+import { costlyRuns, someOf } from '../../../../tools/mocha/runs';
 import { LanguageClient } from '../language-client';
 
 function filesOf(sample: string): InputFile[] {

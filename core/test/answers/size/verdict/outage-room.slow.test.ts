@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert';
 import { simulate } from '#core/index';
+import { someOf } from '../../../../../tools/mocha/runs';
 import { size } from '../../../lazy-size/library';
 import { assertNear } from '../../../simulator/writes/cluster';
-import { someOf } from '../../some-of';
 
 const hourMs = 3_600_000;
 const uncompressed = 'raft-engine.batch-compression-threshold: 0';

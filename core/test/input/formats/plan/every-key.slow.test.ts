@@ -6,7 +6,7 @@ import { simulate } from '#core/commands/simulate';
 import { survive } from '#core/commands/survive';
 import { planKeys } from '#core/input/formats/plan/keys';
 import { stepsOf } from '#core/input/formats/schema/key-spec';
-import { someOf } from '../../../answers/some-of';
+import { someOf } from '../../../../../tools/mocha/runs';
 import { size } from '../../../lazy-size/command';
 
 const store = (at: number) =>
