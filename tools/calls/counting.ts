@@ -22,8 +22,8 @@ export async function countsOf(name: string, bundle: string): Promise<Counts> {
   const session = new Session();
   session.connect();
   session.post('Profiler.enable');
-  // Only with `detailed` do the counts include the calls of optimized and inlined functions.
-  session.post('Profiler.startPreciseCoverage', { callCount: true, detailed: true });
+  // Without `detailed`, V8 optimizes nothing. With it, the report may omit a function that was optimized early enough.
+  session.post('Profiler.startPreciseCoverage', { callCount: true, detailed: false });
   /** Returns the counts since the last call. A session of the same thread answers at once. */
   const take = () => {
     let functions: Profiler.FunctionCoverage[] = [];
