@@ -75,7 +75,7 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
     await headline(/✕/).waitFor();
     await workbench.lenses(/^✕/);
     await waitForLineMark(workbench, '# regionwise', /^✕ /);
-    await choose('Show what fails', headline(/22\.6 %.*offline/));
+    await choose('Show what fails', report.locator('.panel.open .simulation', { hasText: /22\.6 %/ }));
     // A busy editor has kept its old lenses here. It asks for new ones whenever its text gets the focus back.
     await workbench.repeatUntil(
       () => workbench.goTo(11, 6),
