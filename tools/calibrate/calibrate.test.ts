@@ -7,7 +7,7 @@ import { fittedRuns, type Run } from './points';
 const runs = fittedRuns();
 
 describe('calibration', () => {
-  it('ships the coefficients that the runs give', () => {
+  it('ships the coefficients that the runs give @all', () => {
     const fitted = Object.entries(fitTo(runs).coefficients).map(([name, value]) => [
       name,
       Number(value.toPrecision(3)),

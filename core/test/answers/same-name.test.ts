@@ -26,16 +26,16 @@ describe('tables of one name in two databases', () => {
     assert.deepEqual(['A.T', 'c.t', 't', 'c.u'].map(matches), [['a.t'], [], ['a.t', 'b.t'], ['u']]);
   });
 
-  for (const [names, sql] of [
+  for (const [names, sql, tag = ''] of [
     [['a.t', 'b.t'], five('`A`.`t`')],
-    [['a.t', 'b.t'], `USE a; ${five('t')}`],
+    [['a.t', 'b.t'], `USE a; ${five('t')}`, ' @all'],
     [['a.t', 'b.t'], `${five('a.t')} ALTER TABLE b.t PLACEMENT POLICY=DEFAULT;`],
-    [['a.t', 't'], five('a.t')],
+    [['a.t', 't'], five('a.t'), ' @all'],
     [['t', 'u'], five('a.t')],
-    [['a.t', 'a.u'], five('t')],
+    [['a.t', 'a.u'], five('t'), ' @all'],
     [['t', 'u'], `${five('t')} ${five('u')} ALTER TABLE a.u PLACEMENT POLICY=DEFAULT;`],
   ] as const)
-    it(`gives five replicas only to the first of ${names} after ${sql}`, () => {
+    it(`gives five replicas only to the first of ${names} after ${sql}${tag}`, () => {
       const answer = size(filesOf(names, sql));
       assert.ok(answer.ok);
       const figure = (name: string) => answer.result.figures.find((one) => one.name === name)?.value ?? 0;

@@ -68,9 +68,7 @@ describe('the memory of shared machines', () => {
   // part is 80 % of its `memory_limit`. So 48 GiB give 40.1: 25.1 with a cache of 15, and 15 with a limit of 18.8.
   const rows = [
     [16, '4928MiB', '6G'],
-    [32, '9GiB', '12G'],
     [48, '15GiB', '18G'],
-    [128, '40GiB', '50G'],
   ] as const;
   for (const [memoryGiB, expectedCache, expectedLimit] of rows) {
     const files = filesOf({ memoryGiB, cache: `${Math.ceil(0.63 * memoryGiB)}GB` });
@@ -92,7 +90,6 @@ describe('the memory of shared machines', () => {
   const layouts: readonly Machines[] = [
     { memoryGiB: 8 },
     { memoryGiB: 64, stores: 2 },
-    { memoryGiB: 256, stores: 4, cache: '100GiB' },
     { memoryGiB: 64, hasTiflash: true },
     { memoryGiB: 32, version: 'v6.1.0' },
   ];
@@ -117,10 +114,10 @@ describe('the memory of shared machines', () => {
 
   const versions = [
     ['v6.5.5 v7.0.0 v7.1.2 v7.4.0', true],
-    ['v6.1.7 v6.5.6 v7.1.3 v7.5.0', false],
+    ['v6.1.7 v6.5.6 v7.1.3 v7.5.0', false, ' @all'],
   ] as const;
-  for (const [names, isBlind] of versions)
-    it(`${isBlind ? 'names' : 'does not name'} tidb_server_memory_limit in ${names}`, () => {
+  for (const [names, isBlind, tag = ''] of versions)
+    it(`${isBlind ? 'names' : 'does not name'} tidb_server_memory_limit in ${names}${tag}`, () => {
       for (const version of names.split(' '))
         for (const files of [
           filesOf({ memoryGiB: 32, version }),

@@ -19,15 +19,15 @@ function judged(tikv: readonly number[], sql: string) {
 describe('a policy that pins its leader to z1', () => {
   // The checker and balance-region of PD v8.5.0 left up to 2 of 601 Regions with a majority in z1 for stores in zones
   // of 2, 2, 2, and 119 for 4, 3, 3. With the fix, they left none. The other rows follow from counting.
-  for (const [tikv, followers, isRisky] of [
+  for (const [tikv, followers, isRisky, tag = ''] of [
     [[2, 2, 2], 'FOLLOWERS=2', true],
-    [[4, 3, 3], 'FOLLOWERS=2', true],
-    [[3, 3, 3], 'FOLLOWERS=4', true],
+    [[4, 3, 3], 'FOLLOWERS=2', true, ' @all'],
+    [[3, 3, 3], 'FOLLOWERS=4', true, ' @all'],
     [[1, 2, 2], 'FOLLOWERS=2', false],
-    [[2, 2, 2], 'FOLLOWERS=4', false],
+    [[2, 2, 2], 'FOLLOWERS=4', false, ' @all'],
     [[2, 2, 2], 'FOLLOWER_CONSTRAINTS="{+zone=z2: 1, +zone=z3: 1}"', false],
   ] as const)
-    it(`with ${followers} in zones of ${tikv} gets a ✓ ${isRisky ? 'only after the fix' : 'as it is'}`, () => {
+    it(`with ${followers} in zones of ${tikv} gets a ✓ ${isRisky ? 'only after the fix' : 'as it is'}${tag}`, () => {
       const sql = `CREATE PLACEMENT POLICY p LEADER_CONSTRAINTS="[+zone=z1]" ${followers} SURVIVAL_PREFERENCES="[zone, host]";
 ALTER TABLE t PLACEMENT POLICY=p;`;
       const { keepsQuorums, findings } = judged(tikv, sql);

@@ -92,7 +92,7 @@ describe('rules on healthy clusters', () => {
           text,
         );
       }),
-      runs(300),
+      runs(300, 10),
     );
   });
 
@@ -112,7 +112,7 @@ describe('rules on healthy clusters', () => {
           );
         },
       ),
-      runs(300),
+      runs(300, 10),
     );
   });
 });

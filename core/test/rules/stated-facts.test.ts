@@ -47,12 +47,12 @@ describe('TiKV without a reserve', () => {
     path: 'a.plan.yaml',
     text: 'hardware: { tikv: { disk: 500 GB } }\nworkload: { sizeOnDisk: 1100 GB, growth: 100 GB/day }\n',
   };
-  for (const [value, version, goesDown] of [
-    ['5GB', 'v8.5.0', false],
+  for (const [value, version, goesDown, tag = ''] of [
+    ['5GB', 'v8.5.0', false, ' @all'],
     ['0MB', 'v8.5.0', true],
-    ['5GB', 'v5.1.0', true],
+    ['5GB', 'v5.1.0', true, ' @all'],
   ] as const)
-    it(`${goesDown ? 'goes down' : 'refuses writes'} on a full disk, with ${value} in ${version}`, () => {
+    it(`${goesDown ? 'goes down' : 'refuses writes'} on a full disk, with ${value} in ${version}${tag}`, () => {
       const files = [tiup(value, version), plan];
       const written = resultOf(simulate(files, { writes: true, untilMs: 10 * 86_400_000 }));
       assert.match(written.outcome.headline, goesDown ? /goes down/ : /refuses writes/);

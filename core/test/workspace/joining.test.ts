@@ -47,14 +47,14 @@ describe('a machine of the plan that the topology lacks', () => {
 
 describe('what a scenario adds or applies is no second cluster', () => {
   // The files, the clusters of the report, and the one that an answer is about.
-  for (const [names, clusters, answered] of [
+  for (const [names, clusters, answered, tag = ''] of [
     ['now more add', 'now.yaml', 'now.yaml'],
-    ['now next apply', 'now.yaml', 'now.yaml'],
-    ['now more', 'now.yaml more.yaml', 'more.yaml'],
+    ['now next apply', 'now.yaml', 'now.yaml', ' @all'],
+    ['now more', 'now.yaml more.yaml', 'more.yaml', ' @all'],
     ['(now) more (add)', 'more.yaml', 'more.yaml'],
-    ['now next apply undo', 'now.yaml next.yaml', false],
+    ['now next apply undo', 'now.yaml next.yaml', false, ' @all'],
   ] as const)
-    it(`${names}: ${clusters}`, () => {
+    it(`${names}: ${clusters}${tag}`, () => {
       const analysis = analysed(names);
       const chosen = chooseCluster(analysis, undefined, 'proposed');
       assert.equal(chosen.ok && chosen.result.path, answered);

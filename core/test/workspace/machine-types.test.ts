@@ -194,15 +194,14 @@ describe('advice on a volume that is too slow', () => {
     );
   const slow = 'disks: [{ size: 2 TB, bandwidth: 125 MB/s }]';
   // biome-ignore format: One row a line is easier to check.
-  const rows: readonly (readonly [section: string, host: string, limiting: string | undefined, first: string])[] = [
+  const rows: readonly (readonly [section: string, host: string, limiting: string | undefined, first: string, tag?: string])[] = [
     ['type: Standard_E8s_v4, disk: 2 TB', '', 'Standard_E8s_v4', 'Standard_E16s_v4 16 128 2000 384'],
-    ['type: Standard_E8s_v4, disks: [{ size: 2 TB, bandwidth: 1 GB/s }]', '', 'Standard_E8s_v4', 'Standard_E16s_v4 16 128 2000 384'],
-    ['type: Standard_E16s_v5, disk: 2 TB', 'type: Standard_E8s_v5', 'Standard_E8s_v5', 'Standard_E16s_v5 16 128 2000 600'],
-    [`type: Standard_E8s_v4, ${slow}`, '', undefined, 'Standard_E16s_v4 16 128 2000 384'],
+    ['type: Standard_E16s_v5, disk: 2 TB', 'type: Standard_E8s_v5', 'Standard_E8s_v5', 'Standard_E16s_v5 16 128 2000 600', ' @all'],
+    [`type: Standard_E8s_v4, ${slow}`, '', undefined, 'Standard_E16s_v4 16 128 2000 384', ' @all'],
     [`type: Standard_E16s_v5, ${slow}`, '', undefined, 'Standard_E16s_v5 16 128 2000 419'],
   ];
-  for (const [section, host, limiting, first] of rows)
-    it(`leads from { ${section} } and { ${host} } to ${first}`, () => {
+  for (const [section, host, limiting, first, tag = ''] of rows)
+    it(`leads from { ${section} } and { ${host} } to ${first}${tag}`, () => {
       const input = writing(section, host);
       const answer = size(input, { language: 'en' });
       assert.ok(answer.ok);

@@ -8,17 +8,22 @@ const service = 'apiVersion: v1\nkind: Service\nmetadata: { name: db }\n';
 const pod = `apiVersion: v1\nkind: Pod\nmetadata:\n  name: client\nspec:\n  containers:\n  - env:\n    - name: X\n      value: ${password}\n`;
 
 describe('a named file beside a healthy manifest', () => {
-  for (const [path, text, expected] of [
+  for (const [path, text, expected, tag = ''] of [
     ['service.yaml', service, 'ok safe'],
-    ['service.json', '{"apiVersion": "v1", "kind": "Service"}', 'ok safe'],
-    ['<stdin>', service, 'ok safe'],
+    ['service.json', '{"apiVersion": "v1", "kind": "Service"}', 'ok safe', ' @all'],
+    ['<stdin>', service, 'ok safe', ' @all'],
     ['client.yaml', pod, 'ok safe'],
-    ['endpoints.yaml', 'apiVersion: v1\nkind: Endpoints\nsubsets:\n- targetRef:\n    kind: Pod\n', 'ok safe'],
-    ['chart.yaml', `${service}{{- if .Values.x }}\nspec: {{ .Values.x }}\n{{- end }}\n`, 'ok safe'],
+    [
+      'endpoints.yaml',
+      'apiVersion: v1\nkind: Endpoints\nsubsets:\n- targetRef:\n    kind: Pod\n',
+      'ok safe',
+      ' @all',
+    ],
+    ['chart.yaml', `${service}{{- if .Values.x }}\nspec: {{ .Values.x }}\n{{- end }}\n`, 'ok safe', ' @all'],
     ['values.yaml', 'image: nginx\n', 'ok safe'],
-    ['kustomization.yaml', 'resources: [db.yaml]\n', 'ok safe'],
-    ['ingress.yaml', '# kind: Ingress\n', 'ok safe'],
-    ['README.md', `For example:\n\n${pods(crowded).text}`, 'ok safe'],
+    ['kustomization.yaml', 'resources: [db.yaml]\n', 'ok safe', ' @all'],
+    ['ingress.yaml', '# kind: Ingress\n', 'ok safe', ' @all'],
+    ['README.md', `For example:\n\n${pods(crowded).text}`, 'ok safe', ' @all'],
     ['schema.sql', 'CREATE TABLE t (id int);\n', 'ok safe'],
     ['pods.yaml', '', 'refused'],
     ['rules.json', '\n', 'refused'],
@@ -34,7 +39,7 @@ describe('a named file beside a healthy manifest', () => {
     ['service.yaml', `${service}spec: [\n`, 'refused'],
     ['notes.txt', 'All is well.\n', 'refused'],
   ] as const)
-    it(`gives "${expected}" for ${path} with ${JSON.stringify(text.slice(0, 40))}`, () => {
+    it(`gives "${expected}" for ${path} with ${JSON.stringify(text.slice(0, 40))}${tag}`, () => {
       const files = [manifest(), { path: 'db.plan.yaml', text: 'sites: [a, b, c]\n' }, { path, text }];
       assert.equal(gate(files), expected);
       if (expected === 'refused')
@@ -124,7 +129,7 @@ describe('placement rules and policies', () => {
   for (const [name, files, expected] of [
     ['named bad rules beside good ones', [topology(), unsafe, beside(safe)], 'failed unsafe'],
     ['named good rules beside bad ones', [topology(), safe, beside(unsafe)], 'ok safe'],
-    ['found rules, the bad ones last', [topology(), beside(safe), beside(unsafe)], 'unknown unknown'],
+    ['found rules, the bad ones last @all', [topology(), beside(safe), beside(unsafe)], 'unknown unknown'],
     ['found rules, the good ones last', [topology(), beside(unsafe), beside(safe)], 'unknown unknown'],
     [
       'two copies of the same rules',

@@ -30,9 +30,9 @@ describe('a cut in the drawing', () => {
   // A zone has one TiDB, one PD and one TiKV. If PD's leader is in z1, the TiDB in z2 gets no timestamp.
   for (const [name, text, fail, links, marks, states] of [
     ['one link', threeZones, 'link=z1:z2', 'z1 – z2', '▲✕✓', ''],
-    ['its ends swapped', threeZones, 'link=z2:z1', 'z1 – z2', '▲✕✓', ''],
+    ['its ends swapped @all', threeZones, 'link=z2:z1', 'z1 – z2', '▲✕✓', ''],
     [
-      'both links of a zone',
+      'both links of a zone @all',
       threeZones,
       'link=z1:z3,link=z2:z3',
       'z1 – z3, z2 – z3',

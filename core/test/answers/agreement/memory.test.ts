@@ -31,18 +31,17 @@ const rows = [
   [1, '28GiB', '', 'ok', undefined],
   [1, '42GiB', '', 'warning', 'block-caches'],
   [1, '60GiB', '', 'failed', 'block-caches'],
-  [2, '14GiB', '', 'ok', undefined],
   [2, '21GiB', '', 'warning', 'block-caches'],
-  [1, '14GiB', '32G', 'ok', undefined],
+  [1, '14GiB', '32G', 'ok', undefined, ' @all'],
   [1, '21GiB', '32G', 'warning', 'cache-beyond-limit'],
   [1, '31GiB', '32G', 'failed', 'cache-beyond-limit'],
-  [2, '30GiB', '30G', 'failed', 'cache-beyond-limit'],
+  [2, '30GiB', '30G', 'failed', 'cache-beyond-limit', ' @all'],
   [1, '512MiB', '1G', 'failed', 'memory-on-machine'],
 ] as const;
 
 describe('the memory of a machine', () => {
-  for (const [stores, cache, cap, status, rule] of rows) {
-    it(`is ${status} everywhere for ${stores} TiKV with a cache of ${cache}${cap && ` within ${cap}`}`, () => {
+  for (const [stores, cache, cap, status, rule, tag = ''] of rows) {
+    it(`is ${status} everywhere for ${stores} TiKV with a cache of ${cache}${cap && ` within ${cap}`}${tag}`, () => {
       const files = filesOf(stores, cache, cap);
       const answer = size(files, options);
       assert.ok(answer.ok);

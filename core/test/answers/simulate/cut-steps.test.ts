@@ -121,7 +121,7 @@ describe('the edit `forwarding`', () => {
       'z1:z2',
     ],
     ['a TidbCluster with a table of TOML', v1('|\n      [log]\n      level = "warn"'), 'zone-a:zone-b'],
-    ['a TidbCluster with an empty map', v1('{}'), 'zone-a:zone-b'],
+    ['a TidbCluster with an empty map @all', v1('{}'), 'zone-a:zone-b'],
     ['the groups of Operator 2', sample('operator-v2'), 'eu-central-1a:eu-central-1b'],
   ];
   for (const [name, files, link] of rows)

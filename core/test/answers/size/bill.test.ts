@@ -44,7 +44,7 @@ describe('the AWS list', () => {
       );
     });
 
-  it('never asks less for more memory', () => {
+  it('never asks less for more memory @all', () => {
     const prices = [8, 64, 128, 192, 256, 512].map((gib) =>
       costIn(sized(listed(`memory: ${gib} GiB`)), 'tikv'),
     );
@@ -54,7 +54,7 @@ describe('the AWS list', () => {
     );
   });
 
-  it('bills the promised price once the order is bought', () => {
+  it('bills the promised price once the order is bought @all', () => {
     const plan = `${listed(usual)}workload: { data: 3 TB }`;
     const before = sized(plan);
     const count = before.needs.find(({ component }) => component === 'tikv')?.count.mid;

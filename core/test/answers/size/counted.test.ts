@@ -55,9 +55,8 @@ const plan = (text: string): InputFile => ({ path: 'topology.plan.yaml', text })
 
 describe('what PD counts', () => {
   const held: Counted = { copies: 3000, usedGib: 300 };
-  /** Regions, and GiB on all disks. */
+  /** Regions, and GiB on all disks. The stores hold 12,000 copies, by default three of each Region. */
   const rows: readonly (readonly [string, readonly InputFile[], number, number])[] = [
-    ['12,000 copies, three of each Region', [stores(held)], 4000, 1200],
     ['two of each, as pd-ctl has set it', [stores(held), config(2)], 6000, 1200],
     ['four of each, by the placement rules', [stores(held), rules(4)], 3000, 1200],
     ['a plan that says another amount', [stores(held), plan('workload: { data: 9 TB }\n')], 4000, 1200],

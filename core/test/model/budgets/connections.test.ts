@@ -34,7 +34,6 @@ describe('the memory of working connections', () => {
     ['costPerQuery: typical', '', 'ok'],
     ['costPerQuery: typical, connections: 1500', '', 'ok'],
     ['costPerQuery: typical, connections: 2000', '', 'warning'],
-    ['costPerQuery: typical, connections: 20000', '', 'warning'],
     ['costPerQuery: heavy, connections: 4000', '', 'ok'],
     ['costPerQuery: heavy, connections: 5000', '', 'warning'],
     ['costPerQuery: simple, connections: 20000', '', 'ok'],

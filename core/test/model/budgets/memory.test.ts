@@ -188,7 +188,7 @@ hosts: { m2: { memory: 128 GiB, disk: 4 TB } }`,
           assert.ok(Math.abs(use / fullest - 1) < 1e-6, `${component}: ${use} is not ${fullest}`);
         }
       }),
-      runs(60),
+      runs(60, 3),
     );
   });
 });

@@ -8,7 +8,7 @@ import { placedFleetOf } from '#core/model/capacity/assumed-domains';
 import { judgeCapacity } from '#core/model/capacity/judge';
 import { describeCluster } from '#core/model/description/describe';
 import { namedParts, tightestBudgetOf } from '#core/present/summaries/size/budgets';
-import { runs } from '../../../../tools/mocha/runs';
+import { costlyRuns } from '../../../../tools/mocha/runs';
 import {
   byZone,
   exampleTopology,
@@ -218,7 +218,7 @@ hardware: { default: { disk: 1 TB } }\nhosts: { 10.1.0.1: { disk: ${ownDisk} } }
       neighbourHost: '10.1.0.1',
     } as const;
     fc.assert(property, {
-      ...runs(50),
+      ...costlyRuns(50, 3),
       examples: [4800, 4895, 5200].map((gigabytes) => [{ ...smallDisk, machines: [5, 4, 4], gigabytes }]),
     });
   });

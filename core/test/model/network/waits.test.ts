@@ -117,7 +117,7 @@ describe('the wait on the network', () => {
     assertClose(meanWaitsOf(withLeadersAt(network, siteNamed(network, 'a'))).writeMs, 3.5 * 15 + 4);
   });
 
-  it('is that of one link with 150 zones', () => {
+  it('is that of one link with 150 zones @all', () => {
     const sites = Array.from({ length: 150 }, (_, index) => `z${index}`);
     const network = sitedNetwork({ sites, plan: 'network: { host: 2 ms, zone: 2 ms }', pdLeader: 'z0' });
     assertClose(waitOf(network, siteNamed(network, 'z7'), 'write').ms.mid, 4.5 * 2);

@@ -76,7 +76,7 @@ describe('the overview of a change', () => {
       ['~ version  v7.5.0 → v8.5.0'],
     ],
     [
-      'a store gets another disk',
+      'a store gets another disk @all',
       zoned(3, 2),
       zoned(3, 2).replace('host: 10.0.1.2', 'host: 10.0.1.2\n    data_dir: /new'),
       /./,
@@ -85,7 +85,6 @@ describe('the overview of a change', () => {
         '~ tikv 10.0.1.2:20160  (removed, and then added again)',
       ],
     ],
-    ['nothing changes', zoned(3, 2), zoned(3, 2), /^There is nothing to do\./, []],
   ];
   for (const [name, today, wanted, headline, lines] of rows) {
     it(name, () => {

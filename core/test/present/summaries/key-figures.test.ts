@@ -28,7 +28,7 @@ describe('the large figures of size', () => {
       /^Disks \| 45 % \| full \| of 2 TB per TiKV$/,
     ],
     [
-      'disks above PD’s limit',
+      'disks above PD’s limit @all',
       `${hardware}workload: { sizeOnDisk: 15.3 TB }`,
       0,
       /^Disks \| 85 % \| full .* failed$/,

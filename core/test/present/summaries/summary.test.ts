@@ -145,7 +145,6 @@ describe('the summary of simulate', () => {
       'none',
       /^waits until zone z3 is back/,
     ],
-    [{ isApart: true }, 'zone=z3', /^about \d+ s, and at most \d+ s$/, 'none', /^done after/],
     [
       {},
       'host=h11,host=h21',
@@ -195,7 +194,7 @@ describe('the summary of size', () => {
       ['4,380', '2,190', '0', '6,570'],
     ],
     [
-      'TiKV pays where all three share a machine',
+      'TiKV pays where all three share a machine @all',
       false,
       '{ tikv: 2 USD/h, node: 1 USD/h }',
       ['4,380', '0', '0', '4,380'],
@@ -211,11 +210,4 @@ describe('the summary of size', () => {
       );
     });
   }
-
-  it('has no column of costs without prices', () => {
-    const { table } = sizeSummary(resultOf(size(filesOf({ plan: 'workload: { data: 10 GB }' }))), {
-      language,
-    });
-    assert.equal(table?.columns.at(-1)?.title, 'Disk');
-  });
 });

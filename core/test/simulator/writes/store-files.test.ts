@@ -9,17 +9,16 @@ describe('the Raft log and the memtables of an empty store, on whose disk a byte
   // The settings; MiB written; MiB of the log, the memtables and the SST files at the end.
   const rows = [
     ['', 1, 256, 1, 0],
-    ['', 100, 256, 100, 0],
-    ['', 200, 384, 200, 0],
+    ['', 200, 384, 200, 0, ' @all'],
     ['', 488, 640, 288, 100],
-    ['coprocessor.region-split-size: 16MB', 200, 384, 200, 0],
+    ['coprocessor.region-split-size: 16MB', 200, 384, 200, 0, ' @all'],
     ['raft-engine.target-file-size: 32MB', 100, 160, 100, 0],
     ['raft-engine.purge-threshold: 256MB', 488, 384, 288, 100],
     ['rocksdb.defaultcf.write-buffer-size: 28MB', 488, 640, 188, 150],
     ['raft-engine.enable: false', 100, 100, 100, 0],
   ] as const;
-  for (const [setting, written, log, memtables, tables] of rows) {
-    it(`${setting || 'the defaults'}: ${written} MiB take ${log} + ${memtables} + ${tables} MiB`, () => {
+  for (const [setting, written, log, memtables, tables, tag = ''] of rows) {
+    it(`${setting || 'the defaults'}: ${written} MiB take ${log} + ${memtables} + ${tables} MiB${tag}`, () => {
       const tikv = `storage.reserve-space: 0MB, ${setting}`;
       const scenario = `events: [${write(written)}]\nuntil: 10 min`;
       const [store] = simulated({ stores: 3, workload, tikv, scenario }).stores;

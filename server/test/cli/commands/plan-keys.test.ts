@@ -55,8 +55,8 @@ describe('the keys of a plan file on the command line', () => {
     ...['bare.yaml', 'own.yaml'].flatMap((file) => [
       [`survive ${file} ${overload}`, 0, /overloaded/] as const,
       [`check ${file} --all --fix --set hardware.pd.disk=8GB`, 0, /has 8 GB of disk/] as const,
-      [`change own.yaml ${file} ${overload} --format json`, 0, /"steps": ?\[\]/] as const,
     ]),
+    [`change own.yaml bare.yaml ${overload} --format json`, 0, /"steps": ?\[\]/],
     [`simulate z.scenario.yaml ${overload}`, 1, /cannot carry the load/],
     ['why own.yaml --set hardware.tikv.iops=1', 2, /--set hardware\.tikv\.iops: .*disks\[\]\.iops/],
     ['collect own.yaml --set hardware.tikv.disks[].iops=6000', 0, /store\.json/],

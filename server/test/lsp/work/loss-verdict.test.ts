@@ -17,12 +17,12 @@ describe('the early headline for cut links', () => {
     ['an application at the link', zones, 'workload: { zone: z2 }', 'link=z1:z2', true],
     ['a goal for the downtime', zones, 'objectives: { rto: 60 s }', 'link=z1:z2', true],
     ['guessed zones', guessed, '', 'link=z1:z2', true],
-    ['two of ten links', topologyText(5, 1), '', 'link=z1:z2,link=z3:z4', true],
+    ['two of ten links @all', topologyText(5, 1), '', 'link=z1:z2,link=z3:z4', true],
     ['a manifest', sample('kubernetes/tidb-cluster.yaml'), '', 'link=zone-a:zone-b', true],
     ['an application elsewhere', zones, 'workload: { zone: z3 }', 'link=z1:z2', false],
     ['forwarding', forwarding, '', 'link=z1:z2', false],
     ['a zone that is cut off', zones, '', 'link=z1:z2,link=z1:z3', false],
-    ['a link and a zone', zones, '', 'link=z1:z2,zone=z3', false],
+    ['a link and a zone @all', zones, '', 'link=z1:z2,zone=z3', false],
   ] as const)
     it(`is that of the simulation, for ${name}`, () => {
       const files = [{ path, text }, ...(plan ? [{ path: 'shop/topology.plan.yaml', text: plan }] : [])];

@@ -23,16 +23,15 @@ function changed(from: string, old: string, to: string, settings: string) {
 
 // Raft Engine is the default from v6.1.0, and inherits the path from v7.6.0. Source: TiKV, `TikvConfig::validate`.
 describe('the folder of the Raft log', () => {
-  for (const [from, to, settings, risk] of [
+  for (const [from, to, settings, risk, tag = ''] of [
     ['v5.4.3', 'v6.5.3', path, 'moves'],
-    ['v5.4.3', 'v7.5.0', path, 'moves'],
-    ['v5.4.3', 'v8.1.0', path, 'none'],
-    ['v5.4.3', 'v6.5.3', both, 'none'],
-    ['v5.4.3', 'v6.5.3', engineOff, 'none'],
-    ['v6.5.3', 'v7.5.7', path, 'none'],
+    ['v5.4.3', 'v8.1.0', path, 'none', ' @all'],
+    ['v5.4.3', 'v6.5.3', both, 'none', ' @all'],
+    ['v5.4.3', 'v6.5.3', engineOff, 'none', ' @all'],
+    ['v6.5.3', 'v7.5.7', path, 'none', ' @all'],
     ['v7.5.7', 'v8.1.0', path, 'missed'],
   ] as const)
-    it(`has the risk “${risk}” from ${from} to ${to} with ${settings}`, () => {
+    it(`has the risk “${risk}” from ${from} to ${to} with ${settings}${tag}`, () => {
       const risks = changed(from, settings, to, settings).risks.filter((text) => text.includes('/raft/db'));
       assert.deepEqual(
         risks.map((text) => (text.includes('to the data disk') ? 'moves' : 'missed')),

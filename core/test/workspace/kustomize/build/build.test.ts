@@ -431,7 +431,7 @@ describe('a build that would not end', () => {
     ],
     ['40 diamonds in a cycle', chain(40, (next) => `resources: [${next}, ${next}]`), '0'],
     ['40 diamonds of components', chain(40, (next) => `${component}components: [${next}, ${next}]`), '0'],
-    ['a chain of 5,000', chain(5000, (next) => `resources: [${next}]`), '0'],
+    ['a chain of 5,000 @all', chain(5000, (next) => `resources: [${next}]`), '0'],
     ['an object that is doubled 60 times', overlay(operating(copies)), 'prod'],
   ];
   for (const [title, files, top] of rows)

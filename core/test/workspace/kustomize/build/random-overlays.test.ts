@@ -39,7 +39,7 @@ describe('the build of a random overlay', () => {
           assert.ok(range.from <= range.to && range.to <= (files[place.block.path]?.length ?? -1));
         }
       }),
-      runs(500),
+      runs(500, 15),
     );
   });
 
@@ -59,7 +59,7 @@ describe('the build of a random overlay', () => {
           [],
         );
       }),
-      runs(200),
+      runs(200, 5),
     );
   });
 });

@@ -32,7 +32,7 @@ describe('writeBack on random overlays', () => {
           assert.deepEqual(objectsIn(rendered(files).text, true), objectsIn(edited, true));
         }
       }),
-      runs(300),
+      runs(300, 10),
     );
   });
 });
