@@ -37,9 +37,9 @@ describe('the code cache', () => {
   const cases: readonly [name: string, change: () => void, word: string, isKept: boolean][] = [
     ['is used again', () => {}, '副本', true],
     ['is replaced after an edit of the same length', () => write('集群'), '集群', false],
-    ['is replaced when it is cut off', () => truncateSync(cache, 100), '副本', false],
+    ['is replaced when it is cut off @all', () => truncateSync(cache, 100), '副本', false],
     [
-      'is replaced when V8 rejects it',
+      'is replaced when V8 rejects it @all',
       () => writeFileSync(cache, readFileSync(cache).fill(0, 0, 8)),
       '副本',
       false,
@@ -58,7 +58,7 @@ describe('the code cache', () => {
   const uses: readonly [name: string, code: string, word: string][] = [
     ['is not loaded before its use', "process.moduleLoadList.includes('NativeModule crypto')", 'false'],
     ['gives its exports', 'crypto.randomUUID().length', '36'],
-    ['can be copied, as `import()` does', '({ ...crypto }).randomUUID().length', '36'],
+    ['can be copied, as `import()` does @all', '({ ...crypto }).randomUUID().length', '36'],
   ];
   for (const [name, code, word] of uses) {
     it(`runs a bundle whose module of Node ${name}`, () => {

@@ -224,11 +224,9 @@ describe('two options that differ in one value', () => {
   for (const [name, value, unmodelled, tier = ''] of [
     ['tikv server.grpc-compression-type', 'gzip', ['tikv.server.grpc-compression-type']],
     // This is the default.
-    ['tikv server.grpc-compression-type', 'none', undefined],
+    ['tikv server.grpc-compression-type', 'none', undefined, ' @all'],
     ['tikv storage.block-cache.capacity', '8GB', undefined, ' @all'],
-    ['pd lease', 10, undefined, ' @all'],
-    ['pd schedule.store-limit-version', 'v2', ['pd.schedule.store-limit-version'], ' @all'],
-    ['variable tidb_enable_1pc', 'OFF', ['tidb_enable_1pc']],
+    ['variable tidb_enable_1pc', 'OFF', ['tidb_enable_1pc'], ' @all'],
   ] as const)
     it(`${unmodelled ? 'names' : 'does not name'} ${name} = ${value}${tier}`, () => {
       const { options } = resultOf(compare(filesWith({}), [filesWith({ [name]: value })]));

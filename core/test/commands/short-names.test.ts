@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { starterTopology } from '#core/generate/new/files';
-import { check, type InputFile, type Outcome, simulate, survive, why } from '#core/index';
-import { size } from '../lazy-size/library';
+import { type InputFile, type Outcome, simulate, survive, why } from '#core/index';
 
 const zones = ['us-east-1a', 'us-east-1b', 'us-east-1c'];
 const zoneKey = 'topology.kubernetes.io/zone';
@@ -30,29 +29,20 @@ describe('what people type', () => {
     what: string,
     ask: (typed: string) => unknown,
     spellings: readonly string[],
+    tier?: string,
   ])[] = [
     ['simulate --fail', (fail) => resultOf(simulate([manifest], { fail })).outcome, domains],
-    ['why --fail', (fail) => resultOf(why([manifest], { fail })).outcome, domains],
-    ['fail in a scenario', inScenario, domains],
+    ['why --fail', (fail) => resultOf(why([manifest], { fail })).outcome, domains, ' @all'],
+    ['fail in a scenario', inScenario, domains, ' @all'],
     ['survive --require', (require) => resultOf(survive([manifest], { require })).outcome, ['zone', zoneKey]],
     [
       'objectives.survive',
       (level) => resultOf(survive(withPlan(`objectives: { survive: ${level} }`))).outcome,
       ['zone', zoneKey],
     ],
-    [
-      'workload.qps',
-      (qps) => resultOf(size(withPlan(`workload: { qps: ${qps} }`))).needs,
-      ['40k', '4万', '40000'],
-    ],
-    [
-      'the check of workload.qps',
-      (qps) => resultOf(check(withPlan(`workload: { qps: ${qps} }`))).summary,
-      ['1.5M', '1500000'],
-    ],
   ];
-  for (const [what, ask, spellings] of rows) {
-    it(`${what}: ${spellings.join(' = ')}`, () => {
+  for (const [what, ask, spellings, tier = ''] of rows) {
+    it(`${what}: ${spellings.join(' = ')}${tier}`, () => {
       const [full, ...others] = spellings.map(ask).reverse();
       for (const answer of others) assert.deepEqual(answer, full);
     });

@@ -27,10 +27,8 @@ tikv_servers: [${each((n) => `${store(n, 20160)}, ${store(n, 20161)}`)}]
     'apiVersion: pingcap.com/v1alpha1\nkind: TidbCluster\nmetadata: { name: db }\nspec:\n  pd: { replicas: 3 }\n  tidb: { replicas: 2 }\n  tikv: { replicas: 3 }\n',
   groups: ['PD', 'TiKV', 'TiDB'].map(group).join('---\n'),
 };
-const loads = [
-  'workload: { data: 9 TB, qps: 150000 }',
-  'observed: { storeUsed: 1.9 TB, tidbCpu: 55 %, tikvCpu: 35 % }',
-];
+const planned = 'workload: { data: 9 TB, qps: 150000 }';
+const measured = 'observed: { storeUsed: 1.9 TB, tidbCpu: 55 %, tikvCpu: 35 % }';
 
 function descriptionOf(files: readonly InputFile[]) {
   const {
@@ -49,37 +47,42 @@ function errors(files: readonly InputFile[]) {
 }
 
 describe('addNodes', () => {
-  for (const [name, topology] of Object.entries(topologies))
-    for (const load of loads)
-      it(`leaves nothing to order: ${name}, ${load}`, () => {
-        const files = [
-          { path: 'a.yaml', text: topology },
-          {
-            path: 'a.plan.yaml',
-            text: `${load} # kept\nobjectives: { survive: zone }\nhardware: { default: { cpu: 16, disk: 2 TB } }\n`,
-          },
-        ];
-        const before = descriptionOf(files);
-        const edits = addNodes(before, ordersOf(before)) ?? [];
-        assert.ok(edits.length > 0);
-        const after = files.map(({ path, text }) => ({
-          path,
-          text: applyEdits(
-            text,
-            edits.filter(({ at }) => at.block.path === path),
-          ),
-        }));
-        assert.deepEqual(
-          ordersOf(descriptionOf(after)).flatMap(({ add }) => add),
-          [],
-        );
-        const known = errors(files);
-        assert.deepEqual(
-          errors(after).filter((code) => !known.includes(code)),
-          [],
-        );
-        assert.match(after[1]?.text ?? '', /# kept/);
-      });
+  for (const [name, load] of [
+    ['block style', planned],
+    ['CRLF without a last line break', measured],
+    ['flow style with two stores a machine', measured],
+    ['TidbCluster', planned],
+    ['groups', measured],
+  ] as const)
+    it(`leaves nothing to order: ${name}, ${load}`, () => {
+      const files = [
+        { path: 'a.yaml', text: topologies[name] },
+        {
+          path: 'a.plan.yaml',
+          text: `${load} # kept\nobjectives: { survive: zone }\nhardware: { default: { cpu: 16, disk: 2 TB } }\n`,
+        },
+      ];
+      const before = descriptionOf(files);
+      const edits = addNodes(before, ordersOf(before)) ?? [];
+      assert.ok(edits.length > 0);
+      const after = files.map(({ path, text }) => ({
+        path,
+        text: applyEdits(
+          text,
+          edits.filter(({ at }) => at.block.path === path),
+        ),
+      }));
+      assert.deepEqual(
+        ordersOf(descriptionOf(after)).flatMap(({ add }) => add),
+        [],
+      );
+      const known = errors(files);
+      assert.deepEqual(
+        errors(after).filter((code) => !known.includes(code)),
+        [],
+      );
+      assert.match(after[1]?.text ?? '', /# kept/);
+    });
 });
 
 describe('addNodes on a running cluster', () => {

@@ -16,7 +16,7 @@ const folders = pagesOf(catalogue).map(({ code, example }) =>
     .map((file) => ({ ...file, path: `${code}/${file.path}` })),
 );
 
-describe('a baseline of a released version', () => {
+describe('a baseline of a released version @all', () => {
   let result: CheckResult;
   before(() => {
     const options = { language: 'en' } as const;

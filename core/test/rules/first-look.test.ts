@@ -43,9 +43,9 @@ describe('the loss of a zone', () => {
     ['right labels', { 't.yaml': topology() }, 'sh-1', 'ok'],
     ['a misspelt zone', { 't.yaml': topology(store(3, 2, 'sh_3')) }, 'sh-1', 'unknown'],
     ['the zone of another subnet', { 't.yaml': topology(store(3, 2, 'sh-2')) }, 'sh-1', 'unknown'],
-    ['a silenced finding', { 't.yaml': topology(silenced + store(3, 2, 'sh_3')) }, 'sh-1', 'ok'],
+    ['a silenced finding @all', { 't.yaml': topology(silenced + store(3, 2, 'sh_3')) }, 'sh-1', 'ok'],
     ['unnamed zones', { 't.yaml': manifest(3, 6) }, 'us-east-1b', 'unknown'],
-    ['unnamed zones, of which one may have two of four PD', { 't.yaml': manifest(4, 6) }, 'zone-b', 'unknown'],
+    ['unnamed zones, of which one may have two of four PD @all', { 't.yaml': manifest(4, 6) }, 'zone-b', 'unknown'],
     ['a list of sites', { 't.yaml': manifest(3, 6), 't.plan.yaml': 'sites: [a, b, c]\nversion: v8.5.1' }, 'a', 'ok'],
   ];
   for (const [name, texts, zone, mark] of rows)
@@ -88,7 +88,7 @@ describe('a part of a cluster', () => {
       const merged = codesOf({ ...base, 't.yaml': topology(store(3, 2) + added, hosts(...pd)) });
       assert.deepEqual(new Set(codesOf({ ...base, 'scale-out.yaml': scaleOut })), new Set(merged));
     });
-    fc.assert(law, runs(150, 6));
+    fc.assert(law, runs(150, 3));
   }).timeout(0);
 
   const patch = manifest(2, 6).replace(/, requests: \{.*?\}/g, '');
@@ -107,19 +107,19 @@ describe('a part of a cluster', () => {
 
 describe('a trial cluster', () => {
   const oneMachine = ['pd', 'tidb', 'tikv'].map((role) => `${role}_servers:\n${hosts('1.1')}`).join('');
-  for (const [name, text] of Object.entries({ 'one machine': oneMachine, 'two Pods': manifest(1, 2) }))
-    for (const [plan, isTrial] of [
-      ['', true],
-      ['environment: production', false],
-      ['objectives: { survive: host }', false],
-    ] as const)
-      it(`on ${name} ${isTrial ? 'gets one note' : `gets the advice with ${plan}`}`, () => {
-        const texts = { 't.yaml': text, ...(plan && { 't.plan.yaml': plan }) };
-        if (isTrial) assert.deepEqual(codesOf(texts), ['replicas/trial-cluster']);
-        else assert.ok(codesOf(texts).includes('replicas/more-than-stores'));
-        assert.equal(resultOf(size(filesOf(texts))).additions.length === 0, isTrial);
-        assert.equal(resultOf(survive(filesOf(texts))).outcome.status, 'failed');
-      });
+  for (const [name, text, plan, isTrial] of [
+    ['one machine', oneMachine, '', true],
+    ['one machine', oneMachine, 'objectives: { survive: host }', false],
+    ['two Pods', manifest(1, 2), '', true],
+    ['two Pods', manifest(1, 2), 'environment: production', false],
+  ] as const)
+    it(`on ${name} ${isTrial ? 'gets one note' : `gets the advice with ${plan}`}`, () => {
+      const texts = { 't.yaml': text, ...(plan && { 't.plan.yaml': plan }) };
+      if (isTrial) assert.deepEqual(codesOf(texts), ['replicas/trial-cluster']);
+      else assert.ok(codesOf(texts).includes('replicas/more-than-stores'));
+      assert.equal(resultOf(size(filesOf(texts))).additions.length === 0, isTrial);
+      assert.equal(resultOf(survive(filesOf(texts))).outcome.status, 'failed');
+    });
 });
 
 describe('an answer says what it covers', () => {

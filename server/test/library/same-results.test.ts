@@ -63,44 +63,47 @@ const withSecrets = ['old', 'new'].map((name) => ({
 `,
 }));
 
-const cases: readonly (readonly [string, InputFile[], (files: InputFile[]) => Outcome<unknown>])[] = [
-  ['check . --lang zh-cn', sample('slip-of-the-hand'), (files) => check(files, { language: 'zh-cn' })],
-  ['check topology.yaml', sample('full-disk', /(?:topology|store|config|members)\./), check],
-  ['check eu/a/t.yaml eu2/a/t.yaml', withSettings, check],
-  ['check old new', withSecrets, check],
-  ['survive .', sample('policies'), survive],
+const cases: readonly (readonly [string, InputFile[], (files: InputFile[]) => Outcome<unknown>, string?])[] =
   [
-    'survive . --down zone=z1 --require host',
-    sample('three-zones'),
-    (files) => survive(files, { down: ['zone=z1'], require: 'host', top: undefined }),
-  ],
-  [
-    'simulate . --fail machine=10.2.0.1 --for 1min',
-    sample('six-stores'),
-    (files) => simulate(files, { fail: 'machine=10.2.0.1', healsMs: 60_000 }),
-  ],
-  [
-    'simulate . --fail zone=nowhere',
-    sample('three-zones'),
-    (files) => simulate(files, { fail: 'zone=nowhere' }),
-  ],
-  [
-    'simulate partition.scenario.yaml',
-    sample('scenarios', /^(?:partition|topology)/),
-    (files) => simulate(files, { scenario: 'partition.scenario.yaml' }),
-  ],
-  [
-    'size . --horizon 3y --cluster-version 7.5.0',
-    sample('worked-example'),
-    (files) => size(files, { horizon: 36, clusterVersion: '7.5.0', today }),
-  ],
-  ['why topology.yaml', sample('full-disk', /(?:topology|store|config|members)\./), why],
-  ['change old/t.yaml new/t.yaml', withSecrets, (files) => change(files.slice(0, 1), files.slice(1))],
-];
+    ['check . --lang zh-cn', sample('slip-of-the-hand'), (files) => check(files, { language: 'zh-cn' })],
+    ['check topology.yaml', sample('full-disk', /(?:topology|store|config|members)\./), check],
+    ['check eu/a/t.yaml eu2/a/t.yaml', withSettings, check],
+    ['check old new', withSecrets, check],
+    ['survive .', sample('policies'), survive, ' @all'],
+    [
+      'survive . --down zone=z1 --require host',
+      sample('three-zones'),
+      (files) => survive(files, { down: ['zone=z1'], require: 'host', top: undefined }),
+    ],
+    [
+      'simulate . --fail machine=10.2.0.1 --for 1min',
+      sample('six-stores'),
+      (files) => simulate(files, { fail: 'machine=10.2.0.1', healsMs: 60_000 }),
+    ],
+    [
+      'simulate . --fail zone=nowhere',
+      sample('three-zones'),
+      (files) => simulate(files, { fail: 'zone=nowhere' }),
+    ],
+    [
+      'simulate partition.scenario.yaml',
+      sample('scenarios', /^(?:partition|topology)/),
+      (files) => simulate(files, { scenario: 'partition.scenario.yaml' }),
+      ' @all',
+    ],
+    [
+      'size . --horizon 3y --cluster-version 7.5.0',
+      sample('worked-example'),
+      (files) => size(files, { horizon: 36, clusterVersion: '7.5.0', today }),
+      ' @all',
+    ],
+    ['why topology.yaml', sample('full-disk', /(?:topology|store|config|members)\./), why],
+    ['change old/t.yaml new/t.yaml', withSecrets, (files) => change(files.slice(0, 1), files.slice(1))],
+  ];
 
 describe('the library and the command line', () => {
-  for (const [line, files, call] of cases) {
-    it(`agree on ${line}`, async () => {
+  for (const [line, files, call, tier = ''] of cases) {
+    it(`agree on ${line}${tier}`, async () => {
       const outcome = call(files);
       assert.deepEqual(outcome, await printed(line, files));
       assert.equal(outcome.ok, !line.includes('nowhere'));

@@ -81,7 +81,7 @@ describe('the capacity in the report', () => {
     );
   });
 
-  it('says in a saved page too that three TiKV cannot rebuild a lost store', () => {
+  it('says in a saved page too that three TiKV cannot rebuild a lost store @all', () => {
     const page = reportPage(reportData(topologyText(3, 1), { plan: planOf('data: 100 GB') }), {
       hrefOf: String,
     });
@@ -113,7 +113,7 @@ describe('the capacity in the report', () => {
       assert.doesNotMatch(tab, /purchase request/);
     });
 
-  it('draws no disk while the amount of data is unknown', () => {
+  it('draws no disk while the amount of data is unknown @all', () => {
     assert.doesNotMatch(
       textOf(reportPage(dataOf('qps: 1000'))).split('Calculation')[0] ?? '',
       /Disk of .*TiKV|TiKV disk ·/,

@@ -65,7 +65,7 @@ describe('the course of a simulation in a page', () => {
   for (const [stores, fail, edits, tier = ''] of [
     [2, 'zone=z3', ['isolation zone']],
     [1, 'zone=z3', [], ' @all'],
-    [2, 'host=h3-1', []],
+    [2, 'host=h3-1', [], ' @all'],
     [1, 'link=z1:z2', ['forwarding']],
     [1, 'link=z1:z2,zone=z2', [], ' @all'],
   ] as const)

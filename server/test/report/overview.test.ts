@@ -132,7 +132,7 @@ describe('the overview', () => {
     );
   });
 
-  it('shows a one-time price apart', () =>
+  it('shows a one-time price apart @all', () =>
     assert.match(
       firstScreenOf(overview(planOf(small, 'prices: { tikv: 9000 EUR, node: 100 EUR/month }'))).figures[3] ??
         '',
@@ -181,7 +181,7 @@ describe('the purchase request', () => {
       assert.ok(overview(plan, language).includes(`data-text="${request}"`));
     });
 
-  it('names the price that the files have after the order, and the later orders in a table', () => {
+  it('names the price that the files have after the order, and the later orders in a table @all', () => {
     const plan = planOf('data: 8.9 TB, qps: 5k, growth: 50 %/year', prices);
     const before = sized(plan);
     assert.match(before.outcome.headline, /^Add 3 TiKV now, for more disk space\. You need 6 more later/);

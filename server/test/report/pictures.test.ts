@@ -200,7 +200,7 @@ describe('the drawing', () => {
     assert.deepEqual(roles(withoutLabels), ['1 shared machine', '1 PD', '3 TiKV']);
   });
 
-  it('marks the limit that PD has', () => {
+  it('marks the limit that PD has @all', () => {
     const plan = 'hardware: { tikv: { disk: 2 TB } }\nobserved: { storeUsed: 760 GB }';
     const limits = [three, withSetting(three, 'schedule.low-space-ratio: 0.9')].map(
       (text) => /class="cards[^>]* data-limit="(\d+)"/.exec(reportPage(reportData(text, { plan })))?.[1],
@@ -278,7 +278,7 @@ describe('the timeline', () => {
     assert.equal(fullestDisk.sharesOf(result)[0]?.share.toFixed(2), load?.before.toFixed(2));
   });
 
-  it('follows a lost zone with the remarks of the zones and the CPU of the other TiDB', () => {
+  it('follows a lost zone with the remarks of the zones and the CPU of the other TiDB @all', () => {
     const text = topologyText(3, 2).replace(
       /(?<=tidb_servers:.*)(10\.0\.\d)\.1\n(?=.*tikv_servers)/gs,
       '$1.9\n',

@@ -110,7 +110,7 @@ hardware: { default: { cpu: 32, memory: 128 GiB, disk: 1 TB } }
     assert.match(textOf(page), /Service\s*▲\s*TiFlash queries fail/);
   });
 
-  it('draws S3 with its bytes where the plan has the tables, and only for Write Nodes', () => {
+  it('draws S3 with its bytes where the plan has the tables, and only for Write Nodes @all', () => {
     const buckets = (made: ReportData) =>
       [...reportPage(made).matchAll(/<button[^>]*class="bucket".*?<\/button>/g)].map(([bucket]) =>
         textOf(bucket),

@@ -98,7 +98,7 @@ describe('disks that are low on space only with the reserve of ext4', () => {
   for (const [percent, observed, hardware, mark, tier = ''] of [
     [74, '', '', '✓'],
     [76, '', '', '▲'],
-    [76, '', disks('1 TB'), '▲'],
+    [76, '', disks('1 TB'), '▲', ' @all'],
     [79, ', otherFiles: 0', disks('1 TB'), '✓', ' @all'],
     // TiKV refuses writes from 95 % on, and an assumed reserve does not prove that.
     [92, '', '', '▲', ' @all'],
@@ -130,11 +130,11 @@ describe('disks that are low on space only with the reserve of ext4', () => {
 });
 
 describe('disks that are nearly full', () => {
-  for (const [percent, isRefusing] of [
-    [90, false],
+  for (const [percent, isRefusing, tier = ''] of [
+    [90, false, ' @all'],
     [96, true],
   ] as const)
-    it(`${isRefusing ? 'keep' : 'do not keep'} an upgrade at ${percent} % from promising service`, () => {
+    it(`${isRefusing ? 'keep' : 'do not keep'} an upgrade at ${percent} % from promising service${tier}`, () => {
       const today = filesOf(filled(percent), 'zone', 1);
       const answer = change(
         today,

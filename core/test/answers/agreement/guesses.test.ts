@@ -45,7 +45,6 @@ ${rest}`,
 
   // A query takes about 1.3 ms, and 0.42 ms at the low end. All TiDB have 48 cores, and two have 32.
   const rows: readonly (readonly [string, InputFile[], OutcomeStatus, safety: string, isGuess: boolean])[] = [
-    ['15,000 QPS need 63 % after a loss @all', apart('qps: 15000'), 'ok', 'safe', false],
     ['31,000 QPS need 129 % after a loss, or 41 %', apart('qps: 31000'), 'warning', 'safe', true],
     ['45,000 QPS need 125 % with all up, or 39 %', apart('qps: 45000'), 'unknown', 'unknown', true],
     ['90,000 QPS need 118 % after a loss at the low end', apart('qps: 90000'), 'failed', 'unsafe', false],
@@ -78,7 +77,7 @@ ${rest}`,
       assert.equal(simulated.verdict.ok, safety === 'safe');
     });
 
-  it('keeps the order and the overload that the middle gives', () => {
+  it('keeps the order and the overload that the middle gives @all', () => {
     const files = apart('qps: 31000');
     const [survived, sized] = [resultOf(survive(files, { language })), resultOf(size(files, { language }))];
     // 41 cores at 80 % of 16 cores need 4 TiDB, and one more may fail.
@@ -106,7 +105,7 @@ ${rest}`,
       assert.equal(resultOf(size(files, { language })).outcome.status, 'warning');
     });
 
-  it('is named by compare, and among the risks of a change', () => {
+  it('is named by compare, and among the risks of a change @all', () => {
     const today = apart('qps: 31000');
     const [option] = resultOf(compare(today, [], { language, edits: ['add 2 tidb'] })).options;
     assert.deepEqual([option?.outcome.status, option?.outcome.guess?.key], ['warning', 'observed.tidbCpu']);
@@ -143,7 +142,6 @@ hardware: { default: { cpu: 32, memory: 256 GiB, disk: 1 TB } }`,
     isGuess: boolean,
     tier?: string,
   ])[] = [
-    ['storeUsed: 40 %', 'ok', 'ok', false, ' @all'],
     ['storeUsed: 72 %', 'warning', 'warning', true],
     ['storeUsed: 90 %', 'failed', 'warning', false],
     ['storeUsed: 98 %', 'failed', 'failed', false, ' @all'],

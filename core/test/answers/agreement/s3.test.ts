@@ -36,16 +36,16 @@ function resultOf<T>(answer: Outcome<T>): T {
 }
 
 describe('TiFlash on S3', () => {
-  for (const [cpu, survive, compute, needed] of [
+  for (const [cpu, survive, compute, needed, tier = ''] of [
     [undefined, 'host', [1, 2, 3], 3],
     [20, 'none', [1, 2, 3], 1],
     [20, 'host', [1, 2, 3], 2],
-    [20, 'zone', [1, 2, 3], 2],
-    [20, 'host', [1], 2],
+    [20, 'zone', [1, 2, 3], 2, ' @all'],
+    [20, 'host', [1], 2, ' @all'],
     [20, 'zone', [1, 1], 3],
     [70, 'host', [1, 2, 3], 4],
   ] as const) {
-    it(`needs ${needed} Compute Nodes for ${cpu ?? 'unknown'} % CPU in zones ${compute}, to survive ${survive}`, () => {
+    it(`needs ${needed} Compute Nodes for ${cpu ?? 'unknown'} % CPU in zones ${compute}, to survive ${survive}${tier}`, () => {
       const observed = cpu === undefined ? '' : `observed: { tiflashCpu: ${cpu} % }`;
       const files = filesOf(`objectives: { survive: ${survive} }\n${observed}`, [...compute]);
       const { needs } = resultOf(size(files, options));

@@ -8,7 +8,7 @@ describe('a failure keeps its marks in a longer scenario', () => {
   const tooFewZones = { zones: [3, 3, 3], replicas: 5, isolation: true, fill: 0.2 } as const;
   const rows = [
     ['a full store refuses writes', full, { healsMs: 600_000 }, 'quorums', 'failed'],
-    ['a full store refuses writes', full, { writes: true, untilMs: 600_000 }, 'quorums', 'failed'],
+    ['a full store refuses writes', full, { writes: true, untilMs: 600_000 }, 'quorums', 'failed', ' @all'],
     ['isolation-level stops the repair', tooFewZones, { writes: true }, 'repair', 'warning'],
     [
       'six stores at 70 % would become five at 84 %',

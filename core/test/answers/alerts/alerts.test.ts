@@ -117,7 +117,7 @@ describe('alerts', () => {
 
   for (const [name, key, component, tier = ''] of [
     ['DiskLimit', 'storeUsed', 'tikv'],
-    ['TiDBCpuLimit', 'tidbCpu', 'tidb'],
+    ['TiDBCpuLimit', 'tidbCpu', 'tidb', ' @all'],
     ['TiKVCpuLimit', 'tikvCpu', 'tikv', ' @all'],
   ] as const)
     it(`sets ${name} where size begins to ask for nodes${tier}`, () => {

@@ -41,7 +41,7 @@ describe('what to measure next', () => {
     }
   });
 
-  it('says in plain words what is estimated, and how far the count could rise', () => {
+  it('says in plain words what is estimated, and how far the count could rise @all', () => {
     const [first] = sized(
       'workload: { data: 100 GB, qps: 200000, statements: { pointGet: 100 % } }',
     ).measureNext;

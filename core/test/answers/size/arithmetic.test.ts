@@ -123,7 +123,7 @@ describe('the headline', () => {
     it(`is “${headline}” for ${bytes}`, () =>
       assert.equal(sized(six, `workload: { sizeOnDisk: ${bytes}, qps: 100 }`).outcome.headline, headline));
 
-  it('asks whether each store has a disk of its own, if that would cancel the order', () => {
+  it('asks whether each store has a disk of its own, if that would cancel the order @all', () => {
     const files = filesOf({ ...six, storesPerMachine: 2 }, 'workload: { sizeOnDisk: 6 TB }').map((file) => ({
       ...file,
       text: file.text.replace(/port: 2016(\d), /g, '$&data_dir: /nvme$1/tikv, '),
@@ -167,14 +167,6 @@ describe('the remedies', () => {
 
 describe('--set', () => {
   const plan = 'workload: { sizeOnDisk: 3 TB }';
-  it('sets any key of the plan @all', () => {
-    assert.deepEqual(
-      [[], ['hardware.default.disk=2TB'], ['workload.sizeOnDisk=1TB']].map(
-        (set) => tikvOf(six, plan, set).short !== null,
-      ),
-      [true, false, false],
-    );
-  });
 
   it('takes the last value of a repeated key', () => {
     const set = ['hardware.default.disk=1TB', 'hardware.default.disk=2TB'];

@@ -123,13 +123,13 @@ hosts: { ${[1, 2].map((at) => `10.0.1.${at}: { disks: [{ size: ${disk}, bandwidt
   });
 
   // Each of six stores gets 1.8 TB × 3 ÷ 6 = 900 GB, which takes 1.27 h.
-  for (const [disk, status] of [
-    ['600 GB', 'failed'],
+  for (const [disk, status, tier = ''] of [
+    ['600 GB', 'failed', ' @all'],
     ['890 GB', 'failed'],
     ['910 GB', 'ok'],
-    ['2 TB', 'ok'],
+    ['2 TB', 'ok', ' @all'],
   ] as const)
-    it(`gives each store an even share, so two disks of ${disk} are ${status}`, () => {
+    it(`gives each store an even share, so two disks of ${disk} are ${status}${tier}`, () => {
       const { outcome, durations } = sized(withSmall(disk));
       assert.equal(markOf({ outcome }, 'objectives.restore') ?? 'ok', status);
       const restore = durations.find(({ what }) => what === 'restore');

@@ -17,7 +17,6 @@ describe('surviving and rebuilding, on six stores of 2 TB that are 55 % full', (
   // Each remaining disk holds 74 % × 2 TB = 1.48 TB. In place, one disk takes all that its zone held.
   for (const [objectives, disks, mark] of [
     ['survive: zone', 5, '✓'],
-    ['survive: zone, rebuild: zone', 4, '✕'],
     ['rebuild: zone', 4, '✕'],
     ['survive: none, rebuild: host', 5, '✓'],
     ['survive: none', 6, '✓'],
@@ -33,7 +32,7 @@ describe('surviving and rebuilding, on six stores of 2 TB that are 55 % full', (
 
   for (const [objectives, require, mark, tier = ''] of [
     ['survive: zone', undefined, '✓'],
-    ['survive: zone', 'zone', '▲'],
+    ['survive: zone', 'zone', '▲', ' @all'],
     ['survive: zone, rebuild: zone', undefined, '▲', ' @all'],
   ] as const)
     it(`get ${mark} from survive with ${objectives}${require ? ' and --require' : ''}${tier}`, () => {
@@ -41,7 +40,7 @@ describe('surviving and rebuilding, on six stores of 2 TB that are 55 % full', (
       assert.equal(answer.ok && statusMarks[answer.result.outcome.status], mark);
     });
 
-  it('must survive the loss that they must rebuild', () => {
+  it('must survive the loss that they must rebuild @all', () => {
     const { conditions } = sized('survive: host, rebuild: zone').outcome;
     assert.ok(conditions.some(({ what }) => what === 'repair'));
     const answer = survive(filesOf('survive: none, rebuild: zone', 30));

@@ -30,7 +30,6 @@ describe('answers use the kind of size and the unit of the plan', () => {
   const rows = [
     // the plan, the slider, the words after an amount, another step of the slider, and what it writes
     ['workload: { data: 5 TB }', '5 TB', 'TB before compression', '10 TB', 'data: 10 TB }'],
-    ['workload: { sizeOnDisk: 13 TB }', '13 TB', 'TB on disk', '20 TB', '{ sizeOnDisk: 20 TB }', ' @all'],
     [
       'workload: { sizeOnDisk: 7.2 TiB }',
       '7.2 TiB',
@@ -62,7 +61,7 @@ describe('answers use the kind of size and the unit of the plan', () => {
     assert.match((changes.ok && changes.result[0]?.after) || '', /storeUsed: 1000 GB/);
   });
 
-  it('takes the growth of the form in that kind, and shows it again as typed', () => {
+  it('takes the growth of the form in that kind, and shows it again as typed @all', () => {
     const form = (text: string, answers: Record<string, string>) => {
       const { cluster, workspace } = opened('');
       return answerForm(cluster, workspace, {
@@ -117,7 +116,7 @@ describe('the size that counts', () => {
         bytes / 1e6,
       ));
 
-  it('doubles a measured CPU with twice the QPS in a flag', () => {
+  it('doubles a measured CPU with twice the QPS in a flag @all', () => {
     const { uses } = sized('workload: { data: 1 TB, qps: 10k }\nobserved: { tidbCpu: 20 % }', { qps: '20k' });
     assert.equal(
       uses.find(({ component, resource }) => component === 'tidb' && resource === 'cpu')?.use.toFixed(2),

@@ -153,7 +153,7 @@ describe('a slip', () => {
     assert.deepEqual(lines, ['  ssh_port = 22', '- host: 10.1.3.11']);
   });
 
-  it('is not seen in an unknown key that a map of labels would swallow', () => {
+  it('is not seen in an unknown key that a map of labels would swallow @all', () => {
     const text = manifest.replace('    tolerations:', '    colour: blue\n    tolerations:');
     const findings = findingsOf({ 'topology.yaml': text });
     assert.deepEqual(

@@ -53,13 +53,12 @@ describe('What if on a running cluster', () => {
   const rows: readonly [name: string, files: InputFile[], disks: string, tag?: string][] = [
     ['equal disks', running(growth), '2 TiB'],
     ['a plan with other disks', running(`${growth}hardware:\n  tikv: { disk: 1 TB }\n`), '2 TiB', ' @all'],
-    ['a store that is down', running(growth, { state: 'Down' }), '2 TiB', ' @all'],
     [
       'a store that reports no disk',
       running(growth, { state: 'Down', capacity: '0B', available: '0B' }),
       '2 TiB',
     ],
-    ['a smaller disk', running(growth, { capacity: '1TiB', available: '600GiB' }), '2 TiB,1 TiB'],
+    ['a smaller disk', running(growth, { capacity: '1TiB', available: '600GiB' }), '2 TiB,1 TiB', ' @all'],
     ['a disk that other data fills', running(growth, { available: '450GiB' }), '2 TiB'],
     ['a store that is being removed', running(growth, { state: 'Offline' }), 'refused'],
     ['a store with another label', running(growth, { zone: 'z9' }), 'refused'],

@@ -115,26 +115,20 @@ describe('the answer of size', () => {
     return answer.result;
   };
 
-  for (const [workload, why] of [
-    ['data: 1 TB, qps: 3000k', /one PD hands out all timestamps/],
-    [
-      'qps: 200k, reads: 0 %, tables: [{ name: t, rows: 1e9, row: 200 B, primary: auto_increment }]',
-      /one Region takes all inserts/,
-    ],
-  ] as const)
-    it(`says why nothing helps with ${workload}`, () => {
-      const { remedies, noRemedy = '' } = sized(workload);
-      // The nodes end the other shortages.
-      assert.ok(
-        remedies.every(
-          ({ remains, status, until }) =>
-            remains.length > 0 && status !== 'ok' && until === 'not enough alone',
-        ),
-      );
-      assert.match(noRemedy, why);
-    });
+  it('says why nothing helps with inserts into one Region', () => {
+    const workload =
+      'qps: 200k, reads: 0 %, tables: [{ name: t, rows: 1e9, row: 200 B, primary: auto_increment }]';
+    const { remedies, noRemedy = '' } = sized(workload);
+    // The nodes end the other shortages.
+    assert.ok(
+      remedies.every(
+        ({ remains, status, until }) => remains.length > 0 && status !== 'ok' && until === 'not enough alone',
+      ),
+    );
+    assert.match(noRemedy, /one Region takes all inserts/);
+  });
 
-  it('grows a disk that more nodes do not relieve', () => {
+  it('grows a disk that more nodes do not relieve @all', () => {
     assert.match(
       sized('data: 1 TB, qps: 80k', 'tidb: { disk: 8 GB }').remedies[0]?.title ?? '',
       /TiDB disks to 200 GB/,

@@ -108,7 +108,7 @@ describe('the outcome of scheduling Pods', () => {
       assert.equal(boundsOf({ ...problem, groups }, own, []).isComplete, isComplete);
     });
 
-  it('is incomplete if the search reaches its limit', () => {
+  it('is incomplete if the search reaches its limit @all', () => {
     const [outcome] = solve(nodesIn('abcdefghijkl'), [
       workload(30, { cpuCores: 1, spread: [term('zone', 'kv', 3)] }),
     ]).values();

@@ -138,7 +138,7 @@ describe('the form for sizing', () => {
     );
   });
 
-  it('gives all costs in the currency of the price', () => {
+  it('gives all costs in the currency of the price @all', () => {
     const answers = { 'workload.data': '1T', prices: 'own', 'prices.node': '15000000 IDR' };
     const { size } = read(filled('', answers, 'no labels').files);
     assert.deepEqual([size.costPerMonth, size.currency], [9 * 15_000_000, 'IDR']);

@@ -196,7 +196,7 @@ describe('edits of a cluster with dumps', () => {
     return answer.result.options;
   };
 
-  it('change no figure of the stores if they leave the stores alone', () => {
+  it('change no figure of the stores if they leave the stores alone @all', () => {
     const [before, after] = compared('add tidb');
     assert.deepEqual(after?.survives, before?.survives);
   });

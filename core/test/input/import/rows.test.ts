@@ -105,12 +105,12 @@ describe('samples of rows', () => {
     assert.equal(rowBytes('a', 'a'.repeat(41)), rowBytes('a', 'a') + 20);
   });
 
-  for (const [what, keyOf, shrinks] of [
+  for (const [what, keyOf, shrinks, tier = ''] of [
     ['comes back throughout the table', (at: number) => (at * 7919) % 1900, true],
     ['repeats only among neighbours', (at: number) => at >> 1, false],
-    ['never repeats', (at: number) => at, false],
+    ['never repeats', (at: number) => at, false, ' @all'],
   ] as const)
-    it(`${shrinks ? 'shrinks' : 'keeps'} the index of a large table whose key ${what}`, () => {
+    it(`${shrinks ? 'shrinks' : 'keeps'} the index of a large table whose key ${what}${tier}`, () => {
       const rows = Array.from({ length: 2000 }, (_, at) => `${at},${(keyOf(at) * 104_729) % 2 ** 30},a`);
       const loaded = (more: Record<string, string>) =>
         imported({ 't.csv': `id,k,note\n${rows.join('\n')}\n`, ...more }).table?.diskPerLoadedRow ?? 0;

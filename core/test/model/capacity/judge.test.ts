@@ -143,7 +143,7 @@ describe('the busiest node', () => {
         const judged = sized(shape, plan).bottleneck?.use ?? 0;
         assert.ok(Math.abs(placed / judged - 1) < 0.05, `${placed} placed, ${judged} judged`);
       }),
-      runs(25),
+      runs(25, 2),
     );
   });
 
@@ -164,7 +164,7 @@ describe('the busiest node', () => {
           assert.equal(copies.toFixed(6), Math.min(1 + followers, sum(shape.tikv)).toFixed(6));
         }
       }),
-      runs(300),
+      runs(300, 12),
     );
   });
 });
@@ -210,7 +210,7 @@ describe('the nodes to add', () => {
     ['leave a TiDB in another zone', { ...six, tidb: [3, 0, 0] }, stored('data: 1 GB') + zone, '1 tidb z2'],
     // With only two machines in a zone, one of them would get all of the zone's data after a loss.
     [
-      'go to the tier that is full',
+      'go to the tier that is full @all',
       { tikv: [1, 1, 1], cold: [1, 1, 1], sql: tiers },
       `${tables(100, 900)}\nobjectives: { repair: in-place }`,
       '2 tikv z1 hdd, 2 tikv z2 hdd, 2 tikv z3 hdd',
@@ -238,7 +238,7 @@ describe('the nodes to add', () => {
     });
   }
 
-  it('give the same total by the middle estimates, however many stores there are today', () => {
+  it('give the same total by the middle estimates, however many stores there are today @all', () => {
     const counts = [1, 3, 9, 30].map((each) => {
       const files = filesOf(
         { tikv: [each, each, each] },

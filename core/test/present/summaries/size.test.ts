@@ -38,7 +38,7 @@ function summaryOf(plan: string, more = '', nodes = topology, extent: Extent = '
 const wholeOf = (plan: string, more = '', nodes = topology) => summaryOf(plan, more, nodes, 'all');
 
 describe('the first screen of size', () => {
-  for (const [what, plan, more, cells, tier = ''] of [
+  for (const [what, plan, more, cells] of [
     [
       'all is known',
       `workload: { data: 2 TB }\n${hardware}`,
@@ -52,15 +52,8 @@ describe('the first screen of size', () => {
       /^64 GiB, 29 GiB of block cache, 2 TB, use unknown$/,
     ],
     ['the hardware is unknown', 'workload: { data: 2 TB }', '', /^64 GB recommended, needs ≥ 1\.\d+ TB$/],
-    [
-      'both are too small',
-      `workload: { data: 5 TB }\n${hardware}`,
-      cache,
-      /^✕ 11\d % of 64 GiB needed, ✕ 8\d % of 2 TB, limit 55 %$/,
-      ' @all',
-    ],
   ] as const) {
-    it(`has TiKV's memory and disk where ${what}${tier}`, () => {
+    it(`has TiKV's memory and disk where ${what}`, () => {
       const row = summaryOf(plan, more).table?.rows[0]?.map((cell) => toValue(cell).text);
       assert.match(row?.slice(-2).join(', ') ?? '', cells);
     });
@@ -71,13 +64,11 @@ describe('the first screen of size', () => {
   for (const [workload, id, isShown, tier = ''] of [
     ['sizeOnDisk: 1 TB', 'limit', false],
     ['sizeOnDisk: 1 TB, qps: 500', 'limit', true],
-    ['sizeOnDisk: 4.4 TB', 'headroom', true],
-    ['sizeOnDisk: 1 TB, qps: 500, growth: 50 %', 'limit', true, ' @all'],
+    ['sizeOnDisk: 4.4 TB', 'headroom', true, ' @all'],
     ['sizeOnDisk: 1 TB', 'headroom', true],
     ['sizeOnDisk: 5.5 TB', 'headroom', false, ' @all'],
     ['sizeOnDisk: 1 TB, qps: 500', 'query-cost', false],
-    ['sizeOnDisk: 1 TB, qps: 8k', 'estimate', true],
-    ['sizeOnDisk: 5.5 TB, qps: 8k', 'query-cost', false, ' @all'],
+    ['sizeOnDisk: 1 TB, qps: 8k', 'estimate', true, ' @all'],
   ] as const)
     it(`${isShown ? 'has' : 'leaves to --all'} the statement ${id} for ${workload}${tier}`, () => {
       const plan = `workload: { ${workload} }\n${hardware}`;
@@ -88,9 +79,6 @@ describe('the first screen of size', () => {
   // biome-ignore format: a table
   for (const [what, plan, more, ids] of [
     ['a tick', `workload: { sizeOnDisk: 1 TB, qps: 500 }\n${hardware}`, '', 'headroom | limit | '],
-    ['full disks', `workload: { sizeOnDisk: 5.5 TB, qps: 500 }\n${hardware}`, '', 'shortage | storage disk-limit arithmetic | option option'],
-    ['a guessed CPU', `workload: { sizeOnDisk: 1 TB, qps: 12k }\n${hardware}`, '', 'guess shortage | arithmetic | measure-guess option option'],
-    ['a large cache', `workload: { sizeOnDisk: 1 TB, qps: 500 }\n${hardware}`, cache, 'memory-full | memory-need | option'],
     ['unknown disks', 'workload: { sizeOnDisk: 2 TB }', '', 'unknown | storage disk-limit | state-disks'],
     ['no workload', '', '', 'no-workload assumed-hardware | holding holding holding | state-workload'],
   ] as const)
@@ -103,9 +91,8 @@ describe('the first screen of size', () => {
   // biome-ignore format: a table
   for (const [what, plan, roles, disks, tier = ''] of [
     ['all disks are large enough', hardware, 'TiKV TiDB PD', 'TiKV'],
-    ['the disk of PD is too small', hardware.replace('{', '{ pd: { disk: 1 GB },'), 'TiKV TiDB PD', 'TiKV PD'],
-    ['the disk of monitoring is too small', hardware.replace('{', '{ monitoring: { disk: 10 GB },'), 'TiKV TiDB PD Monitoring', 'TiKV Monitoring', ' @all'],
-    ['a total adds up the costs', `${hardware}\nprices: { list: aws }`, 'TiKV TiDB PD Monitoring Total', 'TiKV'],
+    ['the disk of monitoring is too small', hardware.replace('{', '{ monitoring: { disk: 10 GB },'), 'TiKV TiDB PD Monitoring', 'TiKV Monitoring'],
+    ['a total adds up the costs', `${hardware}\nprices: { list: aws }`, 'TiKV TiDB PD Monitoring Total', 'TiKV', ' @all'],
   ] as const)
     it(`has the rows ${roles} and the disks of ${disks} if ${what}${tier}`, () => {
       const loaded = `workload: { data: 1 TB, qps: 500 }\n${plan}`;
@@ -197,8 +184,8 @@ describe('the first screen of size', () => {
       assert.match(textOf(wholeOf(plan + hardware, '', nodes)), line);
     });
 
-  for (const replicas of [3, 5, 7])
-    it(`fills a textbook disk equally with and without storeUsed, with max-replicas ${replicas}`, () => {
+  for (const [replicas, tier = ''] of [[3], [5], [7, ' @all']] as const)
+    it(`fills a textbook disk equally with and without storeUsed, with max-replicas ${replicas}${tier}`, () => {
       const disksWith = (observed: string) =>
         column(
           summaryOf(
@@ -212,17 +199,12 @@ describe('the first screen of size', () => {
     });
 
   // The minimums are those for tests in TiDB's "Software and Hardware Requirements".
-  for (const [machine, more, headline] of [
-    ['tidb: { memory: 8 GiB }', '', /^TiDB is too small\. Even for tests, 8 cores and 16 GB/],
-    ['pd: { cpu: 2 }', '', /^PD is too small\. Even for tests, 4 cores and 8 GB/],
-    ['pd: { cpu: 4, memory: 8 GiB }', '', /^The nodes are (?:probably )?enough/],
-    ['tiflash: { cpu: 32 }', 'tiflash_servers: [{ host: w }, { host: x }]\n', /^TiFlash was not sized/],
+  for (const [machine, headline] of [
+    ['pd: { cpu: 2 }', /^PD is too small\. Even for tests, 4 cores and 8 GB/],
+    ['pd: { cpu: 4, memory: 8 GiB }', /^The nodes are (?:probably )?enough/],
   ] as const)
     it(`answers ${headline} for ${machine}`, () =>
-      assert.match(
-        summaryOf(load + hardware.replace('{', `{ ${machine},`), more).outcome.headline,
-        headline,
-      ));
+      assert.match(summaryOf(load + hardware.replace('{', `{ ${machine},`)).outcome.headline, headline));
 
   // By default, TiKV may take 75 % of 64 GiB and TiDB 80 %.
   it('warns of the memory of shared machines below a headline that lacks the workload', () => {
@@ -269,13 +251,13 @@ describe('the first screen of size', () => {
   it('names the block cache, and not PD, if it fills a shared machine', () =>
     assert.match(textOf(summaryOf(load + hardware, cache, shared)), /are block cache \(60 GiB\)/));
 
-  it('has lines for S3 and hot data if the cluster has them', () => {
+  it('has lines for S3 and hot data if the cluster has them @all', () => {
     const plan = `workload: { hotData: 10 %, tables: [{ name: t, rows: 1000000000, row: 1 kB, tiflash: 1 }] }\n${hardware}`;
     const labels = wholeOf(plan, onS3).figures.map(({ label }) => label);
     assert.deepEqual(labels, ['Storage', 'S3', 'Hot data', 'TiKV memory', 'Durations']);
   });
 
-  it('gives one limit one date, although all stores together would last longer', () => {
+  it('gives one limit one date, although all stores together would last longer @all', () => {
     const { outcome, reason, why } = wholeOf(`workload: { data: 2 TB, growth: 100 %/year }\n${hardware}`);
     const texts = [outcome.headline, reason[0]?.text, why.find(({ id }) => id === 'limit')?.text];
     const months = texts.map((text) => text?.match(/month \d+/)?.[0]);

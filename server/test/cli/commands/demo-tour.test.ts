@@ -21,7 +21,7 @@ describe('the tour of `npm start`', () => {
   });
   afterEach(() => rmSync(cwd, { recursive: true }));
 
-  it('shows a mistake, the loss of a zone before and after its fix, and the size, and changes no file', async () => {
+  it('shows a mistake, the loss of a zone before and after its fix, and the size, and changes no file @all', async () => {
     const { code, out, err } = await run(start);
     shown = out;
     assert.deepEqual({ code, err }, { code: 0, err: '' });

@@ -31,17 +31,18 @@ ${hasPrices ? 'prices: { list: aws }' : ''}`;
 }
 
 describe('the table of size in a terminal', () => {
-  for (const [growth, hasPrices, words] of [
+  for (const [growth, hasPrices, words, tier = ''] of [
     ['0 %', false, /64 GiB, caches \d+ % of the data.*48 GiB, fits \d+ queries of 1 GiB/s],
     [
       '60 %',
       false,
       /Need by January 2028.*memory caches \d+ % of the data\. .*fits \d+ queries of 1 GiB\.$/s,
+      ' @all',
     ],
-    ['0 %', true, /USD a month.*memory caches \d+ % of the data\. .*fits \d+ queries of 1 GiB\.$/s],
+    ['0 %', true, /USD a month.*memory caches \d+ % of the data\. .*fits \d+ queries of 1 GiB\.$/s, ' @all'],
     ['60 %', true, /USD a month.*“Need” is the count for January 2028\. .*caches.*fits/s],
   ] as const)
-    it(`wraps no cell with a growth of ${growth}${hasPrices ? ' and prices' : ''}`, () => {
+    it(`wraps no cell with a growth of ${growth}${hasPrices ? ' and prices' : ''}${tier}`, () => {
       const [english = [], chinese = []] = (['en', 'zh-cn'] as const).map((language) =>
         tableOf(growth, hasPrices, language),
       );

@@ -33,19 +33,19 @@ describe('paths of Windows', () => {
   });
   after(() => desk.clear());
 
-  for (const path of [
-    'prod\\topology.yaml',
-    'PROD\\Topology.YAML',
-    'prod\\Topology.Plan.yaml',
-    'd:\\ops\\prod\\topology.yaml',
-    '\\\\nas\\share\\prod\\topology.yaml',
-    '\\\\nas\\share\\prod',
-    '\\\\wsl.localhost\\Debian\\ops\\prod\\topology.yaml',
-    '\\\\wsl$\\Debian\\ops\\prod\\topology.yaml',
-    'prod\\*.yaml',
-    '\\\\nas\\share\\pr?d\\*.YAML',
-  ]) {
-    it(`size ${path} reads the plan`, async () => {
+  for (const [path, tier = ''] of [
+    ['prod\\topology.yaml'],
+    ['PROD\\Topology.YAML'],
+    ['prod\\Topology.Plan.yaml', ' @all'],
+    ['d:\\ops\\prod\\topology.yaml', ' @all'],
+    ['\\\\nas\\share\\prod\\topology.yaml'],
+    ['\\\\nas\\share\\prod', ' @all'],
+    ['\\\\wsl.localhost\\Debian\\ops\\prod\\topology.yaml', ' @all'],
+    ['\\\\wsl$\\Debian\\ops\\prod\\topology.yaml', ' @all'],
+    ['prod\\*.yaml'],
+    ['\\\\nas\\share\\pr?d\\*.YAML', ' @all'],
+  ] as const) {
+    it(`size ${path} reads the plan${tier}`, async () => {
       const { out, err } = await run('size', path);
       assert.match(out + err, /^✓ The nodes are enough for today’s workload/);
     });

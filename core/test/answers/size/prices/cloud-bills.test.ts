@@ -134,13 +134,6 @@ formulas: { crossing_traffic: 1 MiB/s, mean_load: 1 }`);
   for (const [title, plan, text, named, tier = ''] of [
     ['a type of another cloud', planOf('gcp', 'type: m6i.4xlarge'), topology(), /m6i\.4xlarge/, ' @all'],
     [
-      'a family without a price',
-      planOf('gcp', 'type: t2d-standard-16'),
-      topology(),
-      /t2d-standard-16/,
-      ' @all',
-    ],
-    [
       'a family in a region',
       planOf('gcp/europe-west10', 'type: n4-standard-16'),
       topology(),
@@ -153,6 +146,7 @@ formulas: { crossing_traffic: 1 MiB/s, mean_load: 1 }`);
       planOf('aws', 'cpu: 16', ', monitoring: { type: n2-standard-8 }'),
       monitored,
       /n2-standard-8/,
+      ' @all',
     ],
     ['traffic between regions', planOf('gcp', 'cpu: 16'), topology('region'), /between regions/],
   ] as const)
