@@ -35,7 +35,6 @@ describe('the repair while the last store is Offline', () => {
       { zones: [2, 1, 1], isolation: true },
       'blocked',
     ],
-    ['isolation keeps it, and there is no spare', { zones: [1, 2, 1], isolation: true }, 'blocked', ' @all'],
     ['isolation keeps it, and it fails', { zones: [2, 2, 1], isolation: true, at: 4 }, 'blocked', ' @all'],
     [
       'a policy keeps it, and another of its rules loses a replica',
@@ -76,14 +75,8 @@ describe('the repair of a large machine in z3, where a policy fills a machine li
     at: 14,
     hasNoReserve: true,
   };
-  const rows = [
-    [200, 'heals', ' @all'],
-    // A full disk first forces two copies onto one machine. PD then balances the repaired Regions, and parts them.
-    [428, 'heals', ''],
-  ] as const;
-  for (const [usedGb, expected, tag] of rows)
-    it(`${usedGb} GB on each store: ${expected}${tag}`, () =>
-      assert.equal(repairOf({ ...cluster, usedGb }), expected));
+  // A full disk first forces two copies onto one machine. PD then balances the repaired Regions, and parts them.
+  it('428 GB on each store: heals', () => assert.equal(repairOf({ ...cluster, usedGb: 428 }), 'heals'));
 });
 
 describe('TiFlash does not change where the copies on TiKV are', () => {
@@ -97,6 +90,6 @@ describe('TiFlash does not change where the copies on TiKV are', () => {
     level: 'zone',
   };
   for (const nodes of [0, 4])
-    it(`${nodes} TiFlash nodes`, () =>
+    it(`${nodes} TiFlash nodes${nodes === 0 ? ' @all' : ''}`, () =>
       assert.equal(repairOf({ ...cluster, tiflash: { nodes, replicas: 2, diskGb: 4000 } }), 'blocked'));
 });

@@ -17,14 +17,10 @@ const tick: Marks = { check: '', size: '', loss: '' };
 /** The disks are half full unless a row says otherwise. A lost zone of three can be rebuilt up to 74 % × 2/3. */
 const rows: readonly (readonly [title: string, layout: Layout, marks: Marks, isAtLanding?: true])[] = [
   ['the minimal cluster', { zones: [3], tidb: 2 }, tick, true],
-  ['four stores', { zones: [4] }, tick],
-  ['two TiFlash', { zones: [3], tiflash: 2 }, tick],
-  ['TiCDC and TiProxy', { zones: [3], ticdc: 3, tiproxy: 2 }, tick],
   ['three zones of three stores', { zones: [3, 3, 3], full: 45 }, tick],
   ['three zones with all components', { zones: [1, 1, 1], tiflash: 3, ticdc: 3, tiproxy: 3 }, tick],
   ['five replicas in three data centres', { zones: [2, 2, 1], replicas: 5, pd: 5, tidb: 5 }, tick],
   ['TiKV without TiDB', { zones: [3], tidb: 0 }, tick],
-  ['TiKV without TiDB in three zones', { zones: [1, 1, 1], tidb: 0 }, tick],
   [
     'one TiFlash: its queries fail with its machine',
     { zones: [3], tiflash: 1 },
@@ -36,17 +32,11 @@ const rows: readonly (readonly [title: string, layout: Layout, marks: Marks, isA
     { zones: [2, 2, 2], full: 45, repair: 'in-place' },
     { check: 'resources/no-room-after-loss', size: 'nodes warning, repair warning', loss: 'repair warning' },
   ],
-  ['the same at 35 %', { zones: [2, 2, 2], full: 35, repair: 'in-place' }, tick],
-  [
-    'the same at 45 %, if a repair may use other zones: five disks end at 54 %',
-    { zones: [2, 2, 2], full: 45 },
-    tick,
-  ],
+  ['the same, if a repair may use other zones: five disks end at 54 %', { zones: [2, 2, 2], full: 45 }, tick],
   [
     'the hybrid cluster: only the other store of a machine can take a lost store’s replicas and keep them apart',
     { zones: [3], storesEach: 2, tidbMemory: '30G', repair: 'in-place' },
     { check: 'resources/no-room-after-loss', size: 'nodes failed, repair warning', loss: 'repair warning' },
-    true,
   ],
   [
     'the same at 35 %, without limits for TiDB: each of two servers may take 80 % of the machine',

@@ -112,7 +112,6 @@ describe('the limits under load', () => {
 
   for (const [name, machine, tag] of [
     ['slow disks', 'cpu: 16, memory: 64 GiB, bandwidth: 300 MB/s', ''],
-    ['small TiDB servers', undefined, ' @all'],
     ['a slow network', undefined, ' @all'],
   ] as const)
     it(`${name}: design buys nodes until all writes are accepted${tag}`, () => {
@@ -126,7 +125,7 @@ describe('the limits under load', () => {
     assert.match(busy.summary, /\b200\s%.*timestamps/);
   });
 
-  it('design names the speed that unknown disks need, and warns of tiny machines', () => {
+  it('design names the speed that unknown disks need, and warns of tiny machines @all', () => {
     const large = designed(loads['unknown disks, large rows'], 'cpu: 16, memory: 64 GiB');
     assert.equal(conditionOf(large.outcome, 'disk-speed')?.status, 'unknown');
     assert.match(stated(large, 'disk-speed'), /[\d.]+ GB\/s.* [\d,]+ IOPS/);

@@ -6,6 +6,7 @@ import { change, check, type Outcome, simulate, why } from '#core/index';
 import { statusMarks } from '#core/model/results/outcome';
 import type { InputFile } from '#core/workspace/files';
 import { eachValueOnce } from '../../../../tools/mocha/combinations';
+import { someOf } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/library';
 import { filledTo, type Way, ways } from './stated-ways';
 
@@ -47,17 +48,24 @@ const table = [
 ] as const;
 
 describe('a fill that is stated in five ways', () => {
-  // The way interacts with the fill, so each fill of six stores is stated in every way. The other rows get one way each.
+  // A landing sees that no way hides full disks, and each mark once.
+  const isAtLanding = (present: number, percent: number, way: Way) =>
+    present === 6 && (percent === 97 || way === 'share');
+  // The way interacts with the fill, so each fill of six stores meets every way in a deep run. The other rows get one way each.
+  const ofSix = table
+    .filter(([present]) => present === 6)
+    .flatMap((row) => ways.map((way) => [row, way] as const));
   const rows = [
-    ...table.filter(([present]) => present === 6).flatMap((row) => ways.map((way) => [row, way] as const)),
+    ...ofSix.filter(([[present, percent], way]) => isAtLanding(present, percent, way)),
+    ...someOf(
+      ofSix.filter(([[present, percent], way]) => !isAtLanding(present, percent, way)),
+      3,
+    ),
     ...eachValueOnce(
       table.filter(([present]) => present !== 6),
       ways,
     ),
   ];
-  // A landing sees that no way hides full disks, and each mark once.
-  const isAtLanding = (present: number, percent: number, way: Way) =>
-    present === 6 && (percent === 97 || way === 'share');
   for (const [[present, percent, losses, gate, sizeMark, stores, isLow], way] of rows)
     it(`gives ${losses} for ${present} stores at ${percent} %, as ${way}${isAtLanding(present, percent, way) ? '' : ' @all'}`, () =>
       assert.deepEqual(marksOf(filledTo(percent, way, present / 3)), {

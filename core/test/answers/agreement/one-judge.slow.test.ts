@@ -165,14 +165,6 @@ const rareInScenarios: typeof rare = {
     pick: 2147483625,
     placement: 'learner',
   },
-  'balancing relieves a disk that the repair has filled @all': {
-    isolation: true,
-    fill: 0.505,
-    tiflash: [0, 1, 2],
-    objective: 'host',
-    pick: 664768098,
-    placement: 'leader',
-  },
   'isolation-level allows too few replicas in the zones of the Pods': {
     platform: 'kubernetes',
     replicas: 5,

@@ -28,14 +28,14 @@ function filesOf(key: string, places: Places, isZoned: boolean, rest = ''): Inpu
 describe('machines that the plan puts in one place', () => {
   // A landing runs the first key of each row.
   const rows: readonly (readonly [keys: string, places: Places, isZoned: boolean, harm?: RegExp])[] = [
-    ['zone host rack', 'abc abc abc', false],
+    ['zone host', 'abc abc abc', false],
     ['host rack', 'abc abc abcabc', true],
-    ['host rack zone', 'aab abc abc', false, /stop|majority/],
-    ['rack host', 'aab abc abc', true, /stop|majority/],
+    ['host zone', 'aab abc abc', false, /stop|majority/],
+    ['rack', 'aab abc abc', true, /stop|majority/],
     ['rack', 'aa- --- ---', false, /stop|majority/],
     ['host', 'aa- --- ---', true, /stop|majority/],
     // Of the 20 ways to choose three of six stores, 4 use both stores of one place.
-    ['host rack zone', 'abc abc abcabc', false, /20\s%/],
+    ['host rack', 'abc abc abcabc', false, /20\s%/],
     // Each of the two stores holds half of its zone's copies.
     ['host', '--- --- aa----', true, /25\s%|quarter/],
   ];

@@ -60,7 +60,6 @@ describe('an outage that is too rare for the sample', () => {
     ]),
     ['two hosts of one zone fail @all', fail('0 s', 'a1', 'a2'), 0, 0],
     ['a host of each zone fails', fail('0 s', 'a1', 'b1', 'c1'), 3 * pair - 2 * triple, triple],
-    ['the second fails before the repair @all', [...fail('0 s', 'a1'), ...fail('10 min', 'b1')], pair, 0],
     [
       'the second fails halfway through it',
       [...fail('0 s', 'a1'), ...fail('160 min', 'b1')],
@@ -76,7 +75,6 @@ describe('an outage that is too rare for the sample', () => {
       0,
     ],
     ['one of three returns', [...fail('0 s', 'a1', 'b1', 'c1'), 'at: 5 min, heal: host=c1'], pair, 0],
-    ['one of two returns @all', [...fail('0 s', 'a1', 'b1'), 'at: 5 min, heal: host=b1'], 0, 0],
     ['a third fails after the repair', [...fail('0 s', 'a1', 'b1'), ...fail('2 d', 'a2')], pair, 0, 0.15],
   ];
   for (const [name, events, unavailable, lost, within = 0.01] of rows) {

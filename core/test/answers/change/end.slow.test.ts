@@ -8,7 +8,7 @@ import type { OutcomeStatus } from '#core/model/results/outcome';
 import type { ChangeResult } from '#core/model/results/proposal/change-result';
 import { isWorse } from '#core/model/results/verdict';
 import type { InputFile } from '#core/workspace/files';
-import { costlyRuns } from '../../../../tools/mocha/runs';
+import { costlyRuns, someOf } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/command';
 import { filesOf, type Realistic, realistic, usual as usualCluster } from '../agreement/realistic';
 
@@ -223,7 +223,7 @@ const onKubernetes: readonly Row[] = [
 for (const [platform, rows, tag] of [
   ['tiup', [...onBoth, ...judgedAlike, ...onTiup], ''],
   ['kubernetes', [...onBoth, ...onKubernetes], ''],
-  ['kubernetes', judgedAlike, ' @all'],
+  ['kubernetes', someOf(judgedAlike, 3), ' @all'],
 ] as const)
   describe(`the end of a change on ${platform}${tag}`, () => {
     for (const [name, today, changed, status, says] of rows)

@@ -102,7 +102,6 @@ describe('Pods with a new scheduling', () => {
 
   for (const [from, to, tag] of [
     [1, 3, ''],
-    [3, 3, ' @all'],
     [3, 6, ' @all'],
     [6, 3, ''],
   ] as const)

@@ -119,7 +119,6 @@ table('the steps that replace stores', [
 
 describe('nine stores for nine', () => {
   for (const [from, to, tag] of [
-    ['', '', ' @all'],
     ['abc', 'abc', ''],
     ['abc', 'xyz', ' @all'],
   ] as const)

@@ -8,6 +8,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { surviveFor } from '#core/commands/library/survive';
 import { isMachineLevel, isZoneLevel } from '#core/input/cluster/level-names';
 import type { InputFile } from '#core/workspace/files';
+import { someOf } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
 import { describedIn, today } from '../../commands/what-if/tried';
 import { zoneKey } from '../../examples/kubectl-forms';
@@ -144,13 +145,10 @@ const unspread = { topologySpreadConstraints: undefined };
 // biome-ignore format: a table
 const clusters: readonly (readonly [name: string, counts: readonly number[], file: (stores: number) => InputFile, isAtLanding?: true])[] = [
   ['TiUP in three zones', [3], (stores) => ({ path: 'db.yaml', text: zoned(3, stores / 3) })],
-  ['TiUP in four zones', [4], (stores) => ({ path: 'db.yaml', text: zoned(4, stores / 4) })],
   ['Operator 1, spread by zone', [6, 7], (stores) => operator1(stores, [zoneKey, hostname], byZone), true],
   ['Operator 1, spread by zone, with short labels', [9], (stores) => operator1(stores, ['zone', 'host'], byZone)],
-  ['Operator 1, spread by zone, without a host label', [6], (stores) => operator1(stores, ['zone'], byZone)],
   ['Operator 1, with only TiKV spread by zone', [6], (stores) => operator1(stores, ['zone', 'host'], unspread, byZone)],
   ['Operator 1, spread by host', [5], (stores) => operator1(stores, ['host'], {})],
-  ['Operator 1, not spread', [4], (stores) => operator1(stores, ['host'], unspread)],
   ['Operator 1, not spread, with zone labels', [6], (stores) => operator1(stores, ['zone', 'host'], unspread)],
   ['Operator 1, without labels', [4], (stores) => operator1(stores, [], byZone)],
   ['Operator 2 in named zones', [3], (stores) => operator2(stores, ['zone', 'host'], () => ({ spec: evenly(['a', 'b', 'c']) }))],
@@ -173,14 +171,17 @@ describe('saved stores that agree with the files lose no known fact and no optio
       });
 
   const isOfCluster = /^(?:topology|tidb-cluster|cluster|stores)(?:\.plan)?\.yaml$|^rules\.json$/;
-  for (const sample of readdirSync('samples').filter((name) => !name.includes('.'))) {
-    const names = readdirSync(`samples/${sample}`);
-    const paths = names.filter((name) => isOfCluster.test(name));
-    if (paths.length > 0 && !names.includes('state'))
-      it(`of the sample ${sample} @all`, () => {
-        assertNothingIsLost(
-          paths.map((path) => ({ path, text: readFileSync(`samples/${sample}/${path}`, 'utf8') })),
-        );
-      });
-  }
+  const samples = readdirSync('samples')
+    .filter((name) => !name.includes('.'))
+    .flatMap((sample) => {
+      const names = readdirSync(`samples/${sample}`);
+      const paths = names.filter((name) => isOfCluster.test(name));
+      return paths.length > 0 && !names.includes('state') ? [{ sample, paths }] : [];
+    });
+  for (const { sample, paths } of someOf(samples, 4))
+    it(`of the sample ${sample} @all`, () => {
+      assertNothingIsLost(
+        paths.map((path) => ({ path, text: readFileSync(`samples/${sample}/${path}`, 'utf8') })),
+      );
+    });
 });

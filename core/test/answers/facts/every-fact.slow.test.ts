@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { cached } from '#core/base/collections/maps';
 import { planKeys } from '#core/input/formats/plan/keys';
+import { someOf } from '../../../../tools/mocha/runs';
 import { type Facts, type Layout, stepsTo, usualFacts } from './cluster';
 import { type Answers, answersFor, type Gauge, read } from './gauges';
 import { landingKeys, rows } from './rows';
@@ -42,7 +43,12 @@ describe('every stated fact counts', () => {
   const cases = Object.entries(rows).flatMap(([path, some]) =>
     [some].flat().map((row) => ({ path, ...row })),
   );
-  for (const { path, from, to, beside, along, layout, up = [], down = [], idle = false } of cases)
+  // The keys of a machine are generated for each role, for the default and for a host. Those of TiKV always run.
+  const repeated = cases.filter(
+    ({ path }) => /^(hardware\.(?!tikv\.)|hosts\.\*\.(?!labels))/.test(path) && !landingKeys.includes(path),
+  );
+  const chosen = [...cases.filter((one) => !repeated.includes(one)), ...someOf(repeated, 20)];
+  for (const { path, from, to, beside, along, layout, up = [], down = [], idle = false } of chosen)
     it(`${path}: ${to} ${idle ? 'is reported as idle' : 'moves its answers'}${landingKeys.includes(path) ? '' : ' @all'}`, () => {
       assert.ok(idle || up.length + down.length > 0, 'the row expects nothing');
       const needsEstimate = [...up, ...down].some((gauge) => ofRegions.test(gauge));

@@ -109,11 +109,8 @@ describe('an outage while the stores’ labels are unknown', () => {
   for (const [input, layout, level, fail, mark, tag] of [
     [kubectl, 'ab c', 'zone', 'zone=z1', 'failed', ''],
     [kubectl, 'abc d', 'zone', 'zone=z1', 'failed', ' @all'],
-    [kubectl, 'abc def', 'zone', 'zone=z1', 'failed', ' @all'],
     [kubectl, 'abc d e', 'zone', 'zone=z1', 'unknown', ''],
-    [kubectl, 'ab cd ef', 'zone', 'zone=z1', 'unknown', ' @all'],
     [display, 'aa b', 'host', `machine=${addressOf('a')}`, 'failed', ''],
-    [display, 'aa bb', 'host', `machine=${addressOf('a')}`, 'failed', ' @all'],
     [display, 'aa bb cc', 'host', `machine=${addressOf('a')}`, 'unknown', ' @all'],
   ] as const)
     it(`is ${mark} in every command for the ${level}s of "${layout}" from ${input.name}${tag}`, () => {

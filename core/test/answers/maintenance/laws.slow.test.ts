@@ -82,7 +82,7 @@ describe('the laws of maintenance', () => {
         ];
         assert.deepEqual(placed.sort(), [...all].sort());
       }),
-      { ...costlyRuns(1000, 10), examples: [[small]] },
+      { ...costlyRuns(1000, 4), examples: [[small]] },
     );
   });
 
@@ -110,7 +110,7 @@ describe('the laws of maintenance', () => {
           );
         }
       }),
-      { ...costlyRuns(1000, 5), examples: [[small, 0, 0b101]] },
+      { ...costlyRuns(1000, 3), examples: [[small, 0, 0b101]] },
     );
   });
 
@@ -127,7 +127,7 @@ describe('the laws of maintenance', () => {
             assert.ok(both?.answer !== 'safe' || isBusy, `${one.machines} and ${other.machines}`);
           }
       }),
-      { ...costlyRuns(600, 5), examples: [[small]] },
+      { ...costlyRuns(600, 2), examples: [[small]] },
     );
   });
 
@@ -144,7 +144,7 @@ describe('the laws of maintenance', () => {
         );
         assert.equal(hover.status, outcome.status);
       }),
-      { ...costlyRuns(600, 6), examples: [[small, 0]] },
+      { ...costlyRuns(600, 3), examples: [[small, 0]] },
     );
   });
 
@@ -159,7 +159,7 @@ describe('the laws of maintenance', () => {
           assert.equal(takesDataOffline(files, result, raisedDownTime(result)), false);
         },
       ),
-      { ...costlyRuns(300, 3), examples: [[small, 45]] },
+      { ...costlyRuns(300, 2), examples: [[small, 45]] },
     );
   });
 

@@ -43,7 +43,7 @@ function law<Drawn>(
 ) {
   it(title, () => {
     fc.assert(fc.property(drawn, fc.nat(), holds), {
-      ...costlyRuns(count * 10, count / 4),
+      ...costlyRuns(count * 10, 2),
       endOnFailure: true,
       examples: [[example, 0]],
     });

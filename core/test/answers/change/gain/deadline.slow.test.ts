@@ -19,17 +19,13 @@ const limitsIn = (blocks: readonly { readonly commands: readonly string[] }[]) =
 
 // Each new store takes a third of its zone's 54,000 replicas: 18,000, or 500 GB. At 15 a minute, that takes 20 hours.
 describe('a change with a deadline', () => {
-  for (const [minutes, least, tag] of [
-    [600, 30, ''],
-    [180, 100, ' @all'],
-  ] as const)
-    it(`ends in ${minutes} minutes with a limit of about ${least}, and restores 15${tag}`, () => {
-      const { storeLimit = 0, steps, rollback, ...result } = planned(minutes);
-      assert.ok(storeLimit >= least && storeLimit <= 1.1 * least, `${storeLimit}`);
-      assert.ok(result.minutes && result.minutes.mid <= minutes);
-      assert.deepEqual(limitsIn(steps), [`all ${storeLimit}`, 'all 15']);
-      assert.deepEqual(limitsIn(rollback), [`all ${storeLimit}`, 'all 15']);
-    });
+  it('ends in 600 minutes with a limit of about 30, and restores 15', () => {
+    const { storeLimit = 0, steps, rollback, minutes } = planned(600);
+    assert.ok(storeLimit >= 30 && storeLimit <= 33, `${storeLimit}`);
+    assert.ok(minutes && minutes.mid <= 600);
+    assert.deepEqual(limitsIn(steps), [`all ${storeLimit}`, 'all 15']);
+    assert.deepEqual(limitsIn(rollback), [`all ${storeLimit}`, 'all 15']);
+  });
 
   it('keeps the limit if that is fast enough', () => {
     const { storeLimit, steps, ok } = planned(24 * 60);

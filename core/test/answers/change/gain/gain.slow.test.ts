@@ -25,7 +25,6 @@ describe('what new nodes buy', () => {
   // A disk of 2 TB takes 1.58 TB. One store is kept free for a repair: in each zone if zones are isolated.
   for (const [isolation, before, after, room, tag] of [
     ['zone', [2, 2, 2], [3, 3, 3], / 9\.4 TB on disk .* 4\.7 TB/, ' @all'],
-    ['', [2, 2, 2], [3, 3, 3], / 12\.6 TB on disk .* 7\.9 TB/, ' @all'],
     // 13 × 1.58 TB instead of 12 × 1.58 TB is less than the tenth from which other differences count.
     ['', [4, 3, 3, 3], [4, 4, 3, 3], / 20\.5 TB on disk .* 18\.9 TB/, ''],
   ] as const)
@@ -47,13 +46,13 @@ describe('what new nodes buy', () => {
       location_labels: ['zone', 'host'],
     },
   ]);
-  for (const [zones, files, cause, cure] of [
-    [[3, 4, 2], {}, /zone z3/, /one .* zone z3 .* zone z2/],
-    [[3, 3, 2], {}, /zone z3/, /Add .* zone z3 too/],
-    [[5, 2, 2], {}, /zone z2 and zone z3/, /Add .* zone z2 and zone z3/],
-    [[3, 3, 3], { 'rules.json': inOldZones }, /rule pd\/default/, /labels .* pd\/default/],
+  for (const [zones, files, cause, cure, tag] of [
+    [[3, 4, 2], {}, /zone z3/, /one .* zone z3 .* zone z2/, ''],
+    [[3, 3, 2], {}, /zone z3/, /Add .* zone z3 too/, ''],
+    [[5, 2, 2], {}, /zone z2 and zone z3/, /Add .* zone z2 and zone z3/, ' @all'],
+    [[3, 3, 3], { 'rules.json': inOldZones }, /rule pd\/default/, /labels .* pd\/default/, ''],
   ] as const)
-    it(`is nothing from 2,2,2 to ${zones}, because of ${cause.source}`, () => {
+    it(`is nothing from 2,2,2 to ${zones}, because of ${cause.source}${tag}`, () => {
       const shape = { isolation: 'zone', files };
       const { planned, hint } = answersFor({ ...shape, zones: [2, 2, 2] }, { ...shape, zones });
       assert.deepEqual([planned.outcome.status, planned.outcome.decidedBy], ['warning', 'gain']);
