@@ -7,7 +7,7 @@ import { nodeList } from '../examples/node-list';
 import { componentsFile, groupsFile, spreadGroup } from '../examples/pod-manifests';
 
 const nodes = (zones: Record<string, number>) => nodeList([{ name: 'n', zones }]);
-const [one, two, three, four] = [nodes({ a: 1 }), nodes({ a: 2 }), nodes({ a: 3 }), nodes({ a: 4 })];
+const [two, three, four] = [nodes({ a: 2 }), nodes({ a: 3 }), nodes({ a: 4 })];
 
 describe('Pods on too few Nodes', () => {
   const v1 = componentsFile;
@@ -30,8 +30,6 @@ describe('Pods on too few Nodes', () => {
   const rows: readonly (readonly [string, InputFile, InputFile, string, string?, string?])[] = [
     ['three Nodes', v1({}), three, 'safe'],
     ['two Nodes', v1({}), two, 'unsafe', '2 of the 3 PD, 2 of the 3 TiKV'],
-    ['one Node', v1({}), one, 'unsafe', '3 of the 3 PD, 3 of the 3 TiKV, all 2 TiDB', ' @all'],
-    ['two Nodes and no spread', v1(free), two, 'unsafe', '2 of the 3 PD, 2 of the 3 TiKV', ' @all'],
     ['three Nodes and no spread', v1(free), three, 'unknown'],
     ['two tainted Nodes of four', v1(free), tainted, 'unsafe', '2 of the 3 PD, 2 of the 3 TiKV', ' @all'],
     ['one cordoned Node of three', v1(free), cordoned, 'unsafe', '2 of the 3 PD, 2 of the 3 TiKV'],

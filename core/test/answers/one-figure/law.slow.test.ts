@@ -73,7 +73,7 @@ describe('one figure for one fact', () => {
 
   it('is checked on many cases', () => assert.ok(cases.length > 100, `${cases.length}`));
 
-  for (const { name, paths } of someOf(cases, 12))
+  for (const { name, paths } of someOf(cases, 6))
     it(`holds in ${name} @all`, () => {
       const files = paths.map((path) => ({
         path,

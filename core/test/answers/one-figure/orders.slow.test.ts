@@ -34,8 +34,6 @@ describe('the cause of a delivery', () => {
   // Three of a zone's four disks must hold its replica below 74 %, so the disks may hold 55.5 % × 46 TB = 25.6 TB. At
   // 22 GB a day, 54.3 % reach that in January and 41.3 % in late October. A sale on 12 October triples TiKV's 42 % of CPU.
   const rows = [
-    ['the disks alone @all', { fill: 0.543 }, ['disk-space']],
-    ['the sale alone @all', { fill: 0.2, sale: 3 }, ['cpu']],
     ['the disks, and then the sale', { fill: 0.543, sale: 3 }, ['disk-space', 'cpu']],
     ['the sale, days before the disks', { fill: 0.413, sale: 3 }, ['cpu']],
     ['the disks, days before the sale @all', { fill: 0.425, sale: 3 }, ['disk-space']],

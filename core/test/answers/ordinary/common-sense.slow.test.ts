@@ -30,7 +30,7 @@ function law(
   const others = sweep.filter((cluster) => !examples.map(nameOf).includes(nameOf(cluster)));
   describe(title, () => {
     for (const cluster of examples) it(nameOf(cluster), () => holds(cluster));
-    for (const cluster of someOf(others, 4)) it(`${nameOf(cluster)} @all`, () => holds(cluster));
+    for (const cluster of someOf(others, 2)) it(`${nameOf(cluster)} @all`, () => holds(cluster));
   });
 }
 

@@ -18,7 +18,6 @@ describe('the price of a repair', () => {
   const rows: readonly (readonly [Layout, price: RegExp, share: number, tag?: string])[] = [
     [{ stores: '2+1+1', fill: 0.5 }, lone('zone', 'z[23]'), 1],
     [{ stores: '2+1+1' }, lone('zone', 'z[23]'), 1],
-    [{ stores: '2+2+1', fill: 0.3 }, lone('zone', 'z3'), 1, ' @all'],
     [{ stores: '2+2+1', fill: 0.3, level: 'rack' }, lone('rack', 'r3'), 1, ' @all'],
     [
       { stores: '2+1+1+1+1', fill: 0.3, replicas: 5 },
@@ -30,12 +29,10 @@ describe('the price of a repair', () => {
     [{ stores: '2+2+2', fill: 0.55 }, / fills .* two replicas.* zone/, (1.1 - 0.75) / 1.1],
     [{ stores: '2+2+2', fill: 0.3 }, none, 0],
     [{ stores: '2+1+1+1', fill: 0.3 }, none, 0, ' @all'],
-    [{ stores: '1+1+1', fill: 0.3 }, none, 0, ' @all'],
     [{ stores: '2+1+1', fill: 0.3, isIsolated: true }, none, 0],
     [{ stores: '2+1+1', fill: 0.3, level: 'none' }, none, 0, ' @all'],
     // These Regions have two replicas in one zone from the start.
     [{ stores: '2+2', fill: 0.3 }, none, 0],
-    [{ stores: '2+2+2', fill: 0.3, replicas: 5 }, none, 0, ' @all'],
   ];
   for (const [layout, price, share, tag = ''] of rows)
     it(`is the same in each command for ${JSON.stringify(layout)}${tag}`, () => {

@@ -174,7 +174,7 @@ const rare: Readonly<Record<string, readonly [Shape, Workload]>> = {
     { tikv: [3, 2, 1], storesPerMachine: 2, rules: leadersInFirstZone },
     { hotGb: 786, coldGb: 2067, qps: 1000, level: 'zone' },
   ],
-  'only a sample shows that a smaller order fills a disk': [
+  'only a sample shows that a smaller order fills a disk @all': [
     { tikv: [2, 2, 2], tidb: [2, 2, 2], racks: 2, first: 'disk: 3 TB', rules: [{ count: 5 }] },
     { hotGb: 3995, coldGb: 850, qps: 79_050, level: 'zone' },
   ],

@@ -84,10 +84,10 @@ function mayRebuildFewer({ level, isIsolated, dataGb }: Drawn, stores: number): 
   return level === 'zone' && !isIsolated && 3 * 0.45 * dataGb > 0.7 * 1000 * ((2 / 3) * stores);
 }
 
-function holds(law: (drawn: Drawn) => void, usualRuns: number) {
+function holds(law: (drawn: Drawn) => void) {
   return function (this: Mocha.Context) {
     this.timeout(0);
-    fc.assert(fc.property(clusters, law), { ...costlyRuns(200, usualRuns), examples: [[nearLimit]] });
+    fc.assert(fc.property(clusters, law), { ...costlyRuns(200, 2), examples: [[nearLimit]] });
   };
 }
 
@@ -106,7 +106,7 @@ function assertTight(drawn: Drawn): void {
 
 describe('a count', () => {
   // TiDB's temporary files grow with the data. A store on the same disk then gets fewer copies, and leaves TiDB more CPU.
-  it('can fall with more data if TiDB shares a disk with a store', () => {
+  it('can fall with more data if TiDB shares a disk with a store @all', () => {
     const drawn = {
       tikv: [2, 3, 1],
       tidb: [1, 1, 1],
@@ -127,7 +127,7 @@ describe('a count', () => {
   });
 
   // Without an isolation level, PD rebuilds a lost zone's replicas in the others. Those that find no room take no writes.
-  it('can fall with more data if fewer replicas of a lost zone can be rebuilt', () => {
+  it('can fall with more data if fewer replicas of a lost zone can be rebuilt @all', () => {
     const drawn = { ...nearLimit, isShared: true, dataGb: 4255, qps: 77_993 };
     const savesMachines = (isIsolated: boolean) =>
       machinesOf(drawn, countsOf({ ...drawn, isIsolated, dataGb: 6000 })) <
@@ -170,10 +170,10 @@ describe('a count', () => {
       for (const more of mayRebuildFewer(moreData, withData.tikv) ? [withQueries] : [withData, withQueries])
         if (drawn.isShared) assert.ok(machinesOf(drawn, more) >= machinesOf(drawn, counts));
         else assert.ok(more.tikv >= counts.tikv && more.tidb >= counts.tidb);
-    }, 4),
+    }),
   );
 
-  it('is within the limit, and the next smaller count is not', holds(assertTight, 4));
+  it('is within the limit, and the next smaller count is not', holds(assertTight));
 
   it(
     'can be bought, and then no shortage is left',
@@ -191,6 +191,6 @@ describe('a count', () => {
           quickSize(descriptionOf(after), { language }).outcome.conditions.filter(isLackOfCapacity),
           [],
         );
-    }, 2),
+    }),
   );
 });

@@ -123,7 +123,7 @@ describe('stores needed', () => {
     );
   });
 
-  it('have a low and a high bound around the middle value', () => {
+  it('have a low and a high bound around the middle value @all', () => {
     const result = sized(
       topology(6, 3),
       `workload: { data: { low: 1 TB, mid: 2 TB, high: 5 TB }, qps: 20000, growth: 20 %/year }\n${disk}`,
@@ -235,7 +235,7 @@ describe('what was measured', () => {
     }
   });
 
-  it('gives the amount of data if the plan does not', () => {
+  it('gives the amount of data if the plan does not @all', () => {
     const plan = 'observed: { regions: 41000 }\n';
     assert.equal(value(sized(topology(9), plan), 'storage.logical'), 41_000 * 256 * 1024 ** 2);
   });
@@ -253,7 +253,7 @@ describe('TiFlash', () => {
     assert.equal(count?.children.find(({ name }) => name === 'tiflash_storage')?.mid, 682e9);
   });
 
-  it('keeps its node count if the plan names no table', () => {
+  it('keeps its node count if the plan names no table @all', () => {
     const result = sized(text, 'workload: { data: 1 TB }\n');
     assert.equal(value(result, 'tiflash.count'), 2);
     assert.ok(result.assumptions.some((line) => line.includes('workload.tables[].tiflash')));

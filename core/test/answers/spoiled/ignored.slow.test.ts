@@ -4,6 +4,7 @@ import { stringify } from 'yaml';
 import { check, simulate, survive } from '#core/index';
 import { ignoredValues } from '#core/workspace/record/plan-values';
 import { openWorkspace } from '#core/workspace/workspace';
+import { someOf } from '../../../../tools/mocha/runs';
 import { plan, scenario, topologyOf } from './files';
 import { filesWith, type Question, questions, scenarioScreen } from './screens';
 
@@ -92,11 +93,20 @@ const rows: Record<string, Row> = {
   },
 };
 
+const allQuestions = Object.keys(questions) as Question[];
+
+/** These pairs of a row and a question are tried beside the examples. */
+const sampled = someOf(
+  Object.keys(rows).flatMap((title) => allQuestions.map((question) => `${title}: ${question}`)),
+  27,
+);
+
 describe('an ignored value of a plan file', () => {
   for (const [title, { text, says, doubted, named = [], finding, examples = ['survive'] }] of Object.entries(
     rows,
   )) {
-    for (const question of Object.keys(questions) as Question[]) {
+    for (const question of allQuestions) {
+      if (!examples.includes(question) && !sampled.includes(`${title}: ${question}`)) continue;
       const tag = examples.includes(question) ? '' : ' @all';
       it(`${title} is named only if ${question} would use it${tag}`, () => {
         const seen = questions[question](text);

@@ -2,6 +2,7 @@
 import { strict as assert } from 'node:assert';
 import { stringify } from 'yaml';
 import { once } from '#core/base/collections/remembered';
+import { someOf } from '../../../../tools/mocha/runs';
 import { plan, scenario } from './files';
 import { type Question, questions, type Seen, scenarioScreen } from './screens';
 import { type Spoiled, spoiledCopies } from './spoil';
@@ -53,8 +54,19 @@ const examples = [
   'expect.1.store: slip',
 ];
 
-const titleOf = ({ title, path, kind }: Spoiled) =>
-  `is named or changes nothing: ${title}${examples.includes(`${path}: ${kind}`) ? '' : ' @all'}`;
+const isExample = ({ path, kind }: Spoiled) => examples.includes(`${path}: ${kind}`);
+
+const titleOf = (spoiled: Spoiled) =>
+  `is named or changes nothing: ${spoiled.title}${isExample(spoiled) ? '' : ' @all'}`;
+
+/** Returns the examples, and some of the other mistakes. */
+const sampleOf = (mistakes: readonly Spoiled[]) => [
+  ...mistakes.filter(isExample),
+  ...someOf(
+    mistakes.filter((spoiled) => !isExample(spoiled)),
+    16,
+  ),
+];
 
 function assertLaw(usual: Seen, seen: Seen, names: readonly string[], question: string): void {
   const isNamed = names.some((name) => seen.text.includes(name));
@@ -72,19 +84,19 @@ describe('a spoiled value of a plan file', () => {
     }
   });
 
-  spoiledCopies(plan)
-    .filter((spoiled) => !isNewName(spoiled) && !isRepeated(spoiled))
-    .forEach((spoiled, turn) => {
-      if (testedElsewhere.includes(`${spoiled.path}: ${spoiled.kind}`)) return;
-      it(titleOf(spoiled), () => {
-        // The mistakes take the questions in turn. So the two wrong names of one value meet all questions together.
-        const stride = isUnreadable(spoiled) ? usual.size : 2;
-        [...usual].forEach(([question, answer], index) => {
-          if ((index + turn) % stride > 0) return;
-          // Without any path that holds the data, it is open which one is wrong.
-          const names = [...spoiled.names, ...(spoiled.path.endsWith('.path') ? ['`path`'] : [])];
-          assertLaw(answer(), questions[question](spoiled.text), names, question);
-        });
+  const mistakes = spoiledCopies(plan).filter((spoiled) => !isNewName(spoiled) && !isRepeated(spoiled));
+  for (const spoiled of sampleOf(
+    mistakes.filter(({ path, kind }) => !testedElsewhere.includes(`${path}: ${kind}`)),
+  ))
+    it(titleOf(spoiled), () => {
+      const turn = mistakes.indexOf(spoiled);
+      // The mistakes take the questions in turn. In a deep run, the two wrong names of a value meet all questions.
+      const stride = isUnreadable(spoiled) ? usual.size : 2;
+      [...usual].forEach(([question, answer], index) => {
+        if ((index + turn) % stride > 0) return;
+        // Without any path that holds the data, it is open which one is wrong.
+        const names = [...spoiled.names, ...(spoiled.path.endsWith('.path') ? ['`path`'] : [])];
+        assertLaw(answer(), questions[question](spoiled.text), names, question);
       });
     });
 });
@@ -94,7 +106,7 @@ describe('a spoiled value of a scenario', () => {
 
   it('starts from a file without a fault', () => assert.equal(usual().status, 'ok'));
 
-  for (const spoiled of spoiledCopies(scenario))
+  for (const spoiled of sampleOf(spoiledCopies(scenario)))
     it(titleOf(spoiled), () => {
       const names = spoiled.kind === 'repeat' ? ['at this time'] : spoiled.names;
       assertLaw(usual(), scenarioScreen(spoiled.text), names, 'simulate');

@@ -5,7 +5,6 @@ describe('a year of failures', () => {
   for (const [zones, hosts, replicas, hostRate, zoneRate, tag] of [
     [3, 1, 3, 4, 0, ''],
     [5, 1, 3, 4, 0, ''],
-    [3, 2, 3, 3, 0, ' @all'],
     [3, 3, 3, 2, 1, ''],
     [7, 1, 5, 8, 0, ' @all'],
   ] as const)

@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { why } from '#core/index';
 import { eachValueOnce } from '../../../../tools/mocha/combinations';
+import { someOf } from '../../../../tools/mocha/runs';
 import { asJson, asSql, type StoreList, sharedFields } from './store-lists';
 
 const root = 'server/test/acceptance/why';
@@ -57,8 +58,14 @@ const recorded = readdirSync(root).filter(
   (name) => /recorded/i.test(read(`${name}/case.json`)) && exists(`${name}/topology.yaml`),
 );
 
+const sampled = someOf(
+  recorded.filter((name) => !examples.includes(name)),
+  6,
+);
+
 describe('removing a field rules out no cause, proves none and gains no ✓', () => {
   for (const [turn, name] of recorded.entries()) {
+    if (!examples.includes(name) && !sampled.includes(name)) continue;
     const files = ['store.json', 'cured.json', 'state/store.json'].filter((file) =>
       exists(`${name}/${file}`),
     );

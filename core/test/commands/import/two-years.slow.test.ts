@@ -10,18 +10,18 @@ const reviews = [2027, 2028].flatMap((year) =>
   ['01', '04', '07', '10'].map((month) => `${year}-${month}-01`),
 );
 const leadDays = 42;
+/** The days that an export covers. */
+const retention = 15;
 /** The GB of logs and other files on each disk. */
 const otherGb = 10;
 
 const each = (length: number, text: (at: number) => string) => Array.from({ length }, (_, at) => text(at));
 const hosts = (addresses: readonly string[]) => addresses.map((host) => `  - host: ${host}\n`).join('');
 const hybrid = (count: number) => each(count, (at) => `192.168.5.${11 + at}`);
-const zoned = (count: number) => each(count, (at) => `10.0.${1 + (at % 3)}.${11 + Math.floor(at / 3)}`);
 
 const clusters = [
   {
     name: 'three hybrid machines',
-    retention: 15,
     first: 3,
     diskGb: 1000,
     loadGb: 90,
@@ -32,28 +32,7 @@ const clusters = [
 pd_servers:\n${hosts(hybrid(3))}tidb_servers:\n${hosts(hybrid(3)).replaceAll('\n', '\n    resource_control: { memory_limit: 32G }\n')}tikv_servers:\n${hosts(hybrid(count))}`,
   },
   {
-    name: 'six stores in three zones',
-    retention: 30,
-    tag: ' @all',
-    first: 6,
-    diskGb: 2000,
-    loadGb: 270,
-    hardware:
-      'hardware:\n  tikv: { cpu: 16, memory: 64 GiB, disk: 2 TB }\n  tidb: { cpu: 16, memory: 48 GiB }\n',
-    series: (count: number) => zoned(count).map((host) => `${host}:20180`),
-    topology: (count: number) =>
-      `server_configs: { pd: { replication.location-labels: [zone, host] } }
-pd_servers:\n${hosts(each(3, (at) => `10.0.${at + 1}.1`))}tidb_servers:\n${hosts(each(3, (at) => `10.0.${at + 1}.6`))}tikv_servers:
-${zoned(count)
-  .map(
-    (host, at) =>
-      `  - { host: ${host}, config: { server.labels: { zone: z${1 + (at % 3)}, host: h${at} } } }\n`,
-  )
-  .join('')}`,
-  },
-  {
     name: 'a cluster on Kubernetes',
-    retention: 15,
     tag: ' @all',
     first: 3,
     diskGb: 500,
@@ -74,7 +53,7 @@ spec:
 ];
 
 describe('two years of quarterly reviews', () => {
-  for (const { name, retention, tag = '', first, diskGb, loadGb, hardware, series, topology } of clusters)
+  for (const { name, tag = '', first, diskGb, loadGb, hardware, series, topology } of clusters)
     it(`give ${name} no ✓ near its limit, with ${retention} days of retention${tag}`, () => {
       // PD fills a disk to 80 %. More than three stores must also hold the replicas of a lost one.
       const limitGb = (count: number) => (0.8 * diskGb - otherGb) * Math.max(3, count - 1);

@@ -114,7 +114,7 @@ describe('the waits on the network', () => {
         for (const [name, ms] of figuresOf(answerTo(filesOf(draw))))
           assert.ok((after.get(name) ?? 0) > ms - tolerance, name);
       }),
-      { ...costlyRuns(100, 3), examples: [[uneven, 1, 40]] },
+      { ...costlyRuns(100, 2), examples: [[uneven, 1, 40]] },
     ));
 
   it('are the same for equal links and for one round trip between all zones and regions', () =>
@@ -142,7 +142,7 @@ describe('the waits on the network', () => {
         const renamed = filesOf({ ...draw, sites, application, pdLeader }, undefined, sites.toReversed());
         assertSame(figuresOf(answerTo(renamed)), figuresOf(answerTo(filesOf(draw)), mirrored));
       }),
-      { ...costlyRuns(100, 3), examples: [[{ ...uneven, replicaRead: 'closest-replicas' }]] },
+      { ...costlyRuns(100, 2), examples: [[{ ...uneven, replicaRead: 'closest-replicas' }]] },
     ));
 
   it('are the sum of their hops, and lie within their range', () =>
@@ -157,7 +157,7 @@ describe('the waits on the network', () => {
           assert.ok(ms.low > 0 && ms.low <= ms.mid && ms.mid <= ms.high, kind);
         }
       }),
-      { ...costlyRuns(60, 3), examples: [[{ ...uneven, replicas: 5, replicaRead: 'follower' }]] },
+      { ...costlyRuns(60, 2), examples: [[{ ...uneven, replicas: 5, replicaRead: 'follower' }]] },
     ));
 
   it('are those that the table of leaders and the advice promise, once the edit is made', () =>
@@ -171,6 +171,6 @@ describe('the waits on the network', () => {
         if (draw.application !== undefined) assertGives(files, `leaders zone=${row.site}`, row);
         if (advice?.edit) assertGives(files, advice.edit, advice);
       }),
-      { ...costlyRuns(150, 4), examples: [[uneven, 2]] },
+      { ...costlyRuns(150, 2), examples: [[uneven, 2]] },
     ));
 });

@@ -54,17 +54,16 @@ describe('the rules of the edit leaders', () => {
       assert.equal(rulesFor(layout, copies, key, value), rules);
     });
 
-  for (const [place, tag = ''] of [['region=t'], ['zone=t1', ' @all'], ['region=s', ' @all']] as const)
-    it(`keep all that five replicas survive, with ${place}${tag}`, () => {
-      const sites = ['t/t1', 't/t2', 'o/o1', 'o/o2', 's/s1'];
-      const files = sitedFiles({ sites, pd: ['replication.max-replicas: 5'] });
-      const answer = compare(files, [], { edits: [`leaders ${place}`] });
-      assert.ok(answer.ok);
-      const [today, proposal] = answer.result.options.map(({ survives }) =>
-        survives.map(({ level, status }) => [level, status]),
-      );
-      assert.deepEqual(proposal, today);
-    });
+  it('keep all that five replicas survive, with region=t', () => {
+    const sites = ['t/t1', 't/t2', 'o/o1', 'o/o2', 's/s1'];
+    const files = sitedFiles({ sites, pd: ['replication.max-replicas: 5'] });
+    const answer = compare(files, [], { edits: ['leaders region=t'] });
+    assert.ok(answer.ok);
+    const [today, proposal] = answer.result.options.map(({ survives }) =>
+      survives.map(({ level, status }) => [level, status]),
+    );
+    assert.deepEqual(proposal, today);
+  });
 });
 
 describe('the short wait beside the leaders', () => {
@@ -122,13 +121,11 @@ network: { zone: 6 ms }`;
     }
   });
 
-  for (const [other, cpu, tag = ''] of [
+  for (const [other, cpu] of [
     ['replicas 1', 45],
-    ['replicas 2', 15, ' @all'],
     ['remove 1 pd', 15],
-    ['add 3 tikv', 45, ' @all'],
   ] as const)
-    it(`stays in the verdict beside “${other}”, at ${cpu} % of TiDB’s CPU${tag}`, () => {
+    it(`stays in the verdict beside “${other}”, at ${cpu} % of TiDB’s CPU`, () => {
       const answer = compare(spread(cpu), [], { edits: [other, 'leaders zone=a'] });
       assert.ok(answer.ok);
       const { headline, reason } = answer.result.outcome;

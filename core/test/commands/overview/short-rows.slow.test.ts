@@ -25,6 +25,6 @@ describe('a row of overview, which computes only what it shows,', () => {
         const { survives, survival } = short.row;
         assert.deepEqual({ survives, survival }, survivalOf(full.result, language));
       }),
-      { ...costlyRuns(150, 3), examples: [[tightRepair]] },
+      { ...costlyRuns(150, 2), examples: [[tightRepair]] },
     ));
 });

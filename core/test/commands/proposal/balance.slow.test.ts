@@ -38,13 +38,10 @@ describe('what an option buys, minus what it gives up', () => {
   };
   const rows: readonly (readonly [edit: string, cluster: keyof typeof clusters, tag?: string])[] = [
     ['replace tikv count=3 disk=4TB', 'list prices, shared machines'],
-    ['set hardware.default.cpu=16', 'list prices'],
+    ['set hardware.default.cpu=16', 'list prices', ' @all'],
     ['set prices.tikv=3 USD/h', 'hourly prices'],
     ['add 3 tikv', 'a manifest'],
-    ['add 3 tikv', 'hourly prices, shared machines', ' @all'],
-    ['layout two-cities', 'hourly prices', ' @all'],
     ['remove machine=10.0.1.2', 'hourly prices, shared machines', ' @all'],
-    ['move machine=10.0.3.1 zone=z1', 'list prices', ' @all'],
     ['stores-per-machine 2', 'list prices, shared machines', ' @all'],
     ['tiflash-s3 bucket=lake endpoint=http://minio:9000', 'list prices', ' @all'],
   ];

@@ -35,7 +35,7 @@ describe('a comparison of layouts', () => {
     return answer.result;
   };
 
-  it('says which of two cities may fail, and why', () => {
+  it('says which of two cities may fail, and why @all', () => {
     // TiDB's documentation puts four voters into the main city, and one into the far one.
     const { outcome, options } = compared('layout two-cities');
     assert.match(outcome.headline, /survives .*\bwest\b.* not .*\beast$/);

@@ -45,7 +45,7 @@ describe('compare', () => {
     );
   });
 
-  it('names the smallest loss that the last option no longer survives', () => {
+  it('names the smallest loss that the last option no longer survives @all', () => {
     const { outcome, options } = compared(folder('two', zoned(2, 3)));
     assert.deepEqual(
       options.map(({ survives }) => survives.find(({ level }) => level === 'zone')?.status),

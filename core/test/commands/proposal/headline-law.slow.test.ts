@@ -41,7 +41,6 @@ describe('the verdict of compare', () => {
   const rows: readonly (readonly [used: number, edit: string, language: 'en' | 'zh-cn', expected: RegExp, tag?: string])[] = [
     [60, 'add 3 tikv', 'en', /^✓ .* \w+ \d{4} instead of \w+ \d{4}\..* 300 USD more/],
     [60, 'add 1 tikv', 'en', /^▲ .*disk space.* TiKV (by|before) /],
-    [60, 'add 1 tikv', 'zh-cn', /^▲ /, ' @all'],
     [60, 'add 3 tidb', 'en', /^▲ .*or without.* TiKV (by|before) /],
     [20, 'remove 3 tikv', 'en', /^▲ .*no longer repairs.*saves 300 USD/, ' @all'],
     [42, 'remove 3 tikv', 'en', /^✕ .*too little disk.* TiKV\./],

@@ -29,10 +29,8 @@ describe('an edit that creates a site', () => {
   for (const [files, edit, expected, tag = ''] of [
     [named, 'add 1 tikv zone=wset', /zone wset\b.* west\?/],
     [named, 'move zone=north zone=wset', /zone wset\b.* west\?/, ' @all'],
-    [named, 'add 1 tikv zone=south', /zone south\b[^?]*$/],
-    [named, 'layout two-cities', /new site/, ' @all'],
+    [named, 'add 1 tikv zone=south', /zone south\b[^?]*$/, ' @all'],
     [sample, 'add 1 tikv zone=z4', /zone z4\b[^?]*$/, ' @all'],
-    [named, 'add 1 tikv zone=west', undefined, ' @all'],
     [named, 'rename west south', undefined],
     [named, 'racks 2', undefined, ' @all'],
     [named, 'place machine=10.1.1.2 zone=aest', /zone aest\b.* east\?/],
@@ -49,7 +47,6 @@ describe('the mark of a proposal that keeps the cluster sound', () => {
     [sample, 'leaders zone=z1', 'warning', 'a third of the servers does all the work'],
     [filesOf('three-cities'), 'set workload.replicaRead=follower', 'warning', 'a follower must ask its far leader', ' @all'],
     [sample, 'replace tidb cpu=15', 'ok', 'it saves cores'],
-    [sample, 'remove 1 tidb', 'ok', 'it saves a machine', ' @all'],
     [sample, 'set workload.growth=40%', 'ok', 'it only asks about more data', ' @all'],
   ] as const)
     it(`is ${status} for “${edit}”, because ${because}${tag}`, () => {

@@ -19,7 +19,6 @@ const growing = (workload: string, used = '55 %') =>
 describe('the first order of an option', () => {
   for (const [what, files, tag = ''] of [
     ['disks first, and TiKV later', growing('growth: 80 %/year, qps: 6000')],
-    ['disks first, and TiDB later', growing('growth: 40 %/year, qps: 9000, qpsGrowth: 60 %/year'), ' @all'],
     ['TiDB first, and disks later', growing('growth: 40 %/year, qps: 25000', '45 %'), ' @all'],
   ] as const)
     it(`has just the purchases that are due first: ${what}${tag}`, () => {

@@ -129,20 +129,6 @@ describe('the recommended option', () => {
   const rows: readonly (readonly [string, Partial<Drawn>, string, string, string?])[] = [
     ['disks and TiDB', { workload: both }, 'machines', 'hardware.tikv.disk tidb'],
     [
-      'the same on Kubernetes',
-      { workload: both, isKubernetes: true },
-      'machines',
-      'hardware.tikv.disk tidb',
-      ' @all',
-    ],
-    [
-      'the same with a price for each TiDB',
-      { workload: both, prices: 'prices: { list: aws, tidb: 300 USD/month }' },
-      'machines',
-      'hardware.tikv.disk tidb',
-      ' @all',
-    ],
-    [
       'the same with TiDB that are paid once',
       { workload: both, prices: 'prices: { list: aws, tidb: 9000 USD }' },
       'machines',

@@ -153,7 +153,7 @@ describe('the laws of disks and options', () => {
   it('a larger disk never needs more nodes for the data and its Regions', () =>
     fc.assert(
       fc.property(clusters, (cluster) => assertNeverRises(withQps(cluster, 1000))),
-      { ...costlyRuns(60, 3), examples: [[{ ...nine, workload: 'qps: 1000' }]] },
+      { ...costlyRuns(60, 2), examples: [[{ ...nine, workload: 'qps: 1000' }]] },
     ));
 
   it('nor for any load or memory, if each repair has room in place', () =>

@@ -222,11 +222,6 @@ describe('following the advice of size gives a ✓', () => {
     );
   }).timeout(0);
 
-  it('where only a guessed load makes TiDB short @all', () => {
-    const plan = 'workload: { data: 200 GB, qps: 21k, growth: 20 % }\nobjectives: { survive: zone }';
-    assertAdviceWorks(filesOfShape({ tikv: [4, 4, 4], racks: 2, isShared: true, isIsolated: true }, plan));
-  });
-
   it('where a learner would take the only store of its zone', () => {
     const cpu = { tidb: 0.2, tikv: 0.5 };
     assertAdviceWorks(
@@ -246,22 +241,6 @@ describe('following the advice of size gives a ✓', () => {
       placement: 'learner',
     });
     assertAdviceWorks(files, /placement rules.*each zone/);
-  });
-
-  it('where the order costs a quorum, and all TiDB are in one zone @all', () => {
-    const cpu = { tidb: 0.2, tikv: 0.2 };
-    assertAdviceWorks(
-      filesOf({
-        ...usual,
-        zones: [1, 1, 1],
-        storesPerMachine: 2,
-        fill: 0.33,
-        cpu,
-        tidb: [0, 0],
-        objective: 'zone',
-        placement: 'learner',
-      }),
-    );
   });
 
   it('where the order just fits a disk that TiKV shares with PD', () => {

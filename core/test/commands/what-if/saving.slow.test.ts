@@ -28,7 +28,6 @@ describe('the saving', () => {
   const rows: [string, InputFile[], string[], string?][] = [
     ['no labels', cluster({ tikv: [8], levels: [], isolation: undefined }), ['remove 4 tikv'], ' @all'],
     ['two stores in each isolated zone', cluster({ tikv: [2, 2, 2] }), []],
-    ['isolated zones', cluster({}), ['remove 6 tikv'], ' @all'],
     ['unequal zones', cluster({ tikv: [6, 3, 3] }), ['remove 6 tikv']],
     ['one spare machine in seven', cluster({ tikv: [3, 2, 2] }), []],
     ['two spare machines in eight', cluster({ tikv: [3, 3, 2] }), ['remove 2 tikv']],

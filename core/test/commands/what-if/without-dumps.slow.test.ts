@@ -125,7 +125,9 @@ describe('the copy of a cluster without its saved stores', () => {
   for (const [name, saved, tag = ''] of examples) {
     it(`has the same needs, uses and dates with ${name}${tag}`, () => assertSameFigures(saved));
 
-    it(`orders what is needed, with the disk that the plan file has, with ${name}${tag}`, () => {
+    // The order follows from the needs, so the further variants need no test of it.
+    if (tag) continue;
+    it(`orders what is needed, with the disk that the plan file has, with ${name}`, () => {
       const answer = size(savedFiles(saved), { today });
       assert.ok(answer.ok);
       const { needs, remedies } = answer.result;

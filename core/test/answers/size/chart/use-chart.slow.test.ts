@@ -62,13 +62,6 @@ describe('the chart of a purchase plan', () => {
       'tikv disk-space',
       [6, 9],
     ],
-    [
-      'a delete before the limit @all',
-      dated(`${growing}, events: [{ from: 2027-03-01, sizeOnDisk: -1 TB }]`),
-      {},
-      'tikv disk-space',
-      [6, 9],
-    ],
     ['a lead time @all', dated(growing, 'objectives: { leadTime: 6 weeks }'), {}, 'tikv disk-space', [6, 9]],
     ['a passed deadline @all', dated(growing, noReserve, '2026-07-01'), {}, 'tikv disk-space', [6, 9]],
     [

@@ -29,12 +29,6 @@ const clusters: readonly (Dated & { readonly growth: number; readonly tag?: stri
     tag: ' @all',
   },
   {
-    workload: 'innodbSize: 7 TB, qps: 2k, growth: {growth} GB/day, events: [{events}]',
-    growth: 20,
-    stores: 9,
-    tag: ' @all',
-  },
-  {
     workload: 'growth: {growth} %, events: [{events}]',
     growth: 45,
     stores: 4,

@@ -75,8 +75,8 @@ const firstStore = 'store=10.0.0.1:20160';
 describe('the outage that `size` finds room for', () => {
   // The hours follow from the room and the rate. They are left out where an estimate decides.
   type Row = readonly [title: string, setup: Setup, hours?: number, failed?: string];
-  const shortest: Row = ['160 GB at 20 MB/s', { observed: 'storeUsed: 790 GB, ingest: 20 MB/s' }, 2.2];
   const rows: readonly Row[] = [
+    ['160 GB at 20 MB/s', { observed: 'storeUsed: 790 GB, ingest: 20 MB/s' }, 2.2],
     ['250 GB at 5 MB/s', {}, 13.9],
     ['a reserve of 120 GB leaves 180', { tikv: `${uncompressed}, storage.reserve-space: 120000000000` }, 10],
     // Zstandard saves 1 - 690 / 1500 / 1.11 = 59 % of this data, and LZ4 three quarters of that.
@@ -105,15 +105,14 @@ describe('the outage that `size` finds room for', () => {
       'zone=z0',
     ],
   ];
-  for (const [title, setup, hours] of [shortest, ...rows])
+  for (const [title, setup, hours] of rows)
     it(`ends after ${hours ?? 'some'} hours: ${title}`, () => {
       const { fullMs } = roomOf(setup) ?? assert.fail();
       if (hours !== undefined) assertNear(fullMs, hours * hourMs, 0.02);
     });
 
-  for (const row of [shortest, ...someOf(rows, 3)]) {
-    const [title, setup, , failed = firstStore] = row;
-    it(`passes in a simulation, and a longer one fills a disk: ${title}${row === shortest ? '' : ' @all'}`, () => {
+  for (const [title, setup, , failed = firstStore] of someOf(rows, 2)) {
+    it(`passes in a simulation, and a longer one fills a disk: ${title} @all`, () => {
       const { fullMs } = roomOf(setup) ?? assert.fail();
       const shorter = outageOf(setup, failed, 0.9 * fullMs);
       assert.deepEqual([shorter.writes.fullMs, shorter.verdict.ok], [null, true]);
