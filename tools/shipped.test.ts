@@ -27,7 +27,7 @@ async function hasRuntimeCode(path: string): Promise<boolean> {
   return code.replace(/^(?:import|export) [{*][^;]*;/gm, '').trim() !== '';
 }
 
-describe('the core @all', () => {
+describe('the core', () => {
   const files = readdirSync(root, { recursive: true, encoding: 'utf8' })
     .map((path) => path.replaceAll('\\', '/'))
     .filter((path) => path.endsWith('.ts'));

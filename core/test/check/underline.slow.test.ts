@@ -6,7 +6,7 @@ import { documentedRules } from '#core/rules/documented';
 import { someOf } from '../../../tools/mocha/runs';
 import { pagesOf } from '../examples/pages';
 
-describe('no finding underlines several lines @all', () => {
+describe('no finding underlines several lines', () => {
   it('in the wrong example of a rule, also if it lacks a section or its lists take several lines', () => {
     const inputs = pagesOf(documentedRules).flatMap(({ example }) => {
       const sections = example.bad.split(/^(?=\w)/m);

@@ -16,7 +16,7 @@ const folders = pagesOf(catalogue).map(({ code, example }) =>
     .map((file) => ({ ...file, path: `${code}/${file.path}` })),
 );
 
-describe('a baseline of a released version @all', () => {
+describe('a baseline of a released version', () => {
   let result: CheckResult;
   before(() => {
     const options = { language: 'en' } as const;

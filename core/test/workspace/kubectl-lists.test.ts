@@ -107,7 +107,7 @@ describe('lists that leave something open', () => {
     assert.match(String(answer.ok && answer.result.warnings), /does not list cold-tikv-2, which/);
   });
 
-  it('does not miss the Pods that are added later @all', () => {
+  it('does not miss the Pods that are added later', () => {
     const lists = [nodes(), pods()];
     const answers = [
       compare([manifest(), ...lists], [[manifest({ tikv: 6 })]]),

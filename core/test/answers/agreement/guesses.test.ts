@@ -105,7 +105,7 @@ ${rest}`,
       assert.equal(resultOf(size(files, { language })).outcome.status, 'warning');
     });
 
-  it('is named by compare, and among the risks of a change @all', () => {
+  it('is named by compare, and among the risks of a change', () => {
     const today = apart('qps: 31000');
     const [option] = resultOf(compare(today, [], { language, edits: ['add 2 tidb'] })).options;
     assert.deepEqual([option?.outcome.status, option?.outcome.guess?.key], ['warning', 'observed.tidbCpu']);

@@ -122,7 +122,7 @@ describe('the steps and the story of a failure', () => {
     assert.ok(asks && asks.tMs > 38_000 && asks.tMs < 81_000);
   });
 
-  it('keeps the worst of 100 events among its steps @all', () => {
+  it('keeps the worst of 100 events among its steps', () => {
     const events = Array.from({ length: 100 }, (_, index) => {
       const hosts = Math.floor(index / 2) === 30 ? 'host=z1h2,host=z2h2' : 'host=z1h2';
       return `at: ${2 * index} min, ${index % 2 === 0 ? 'fail' : 'heal'}: "${hosts}"`;

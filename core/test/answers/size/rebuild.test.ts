@@ -40,7 +40,7 @@ describe('surviving and rebuilding, on six stores of 2 TB that are 55 % full', (
       assert.equal(answer.ok && statusMarks[answer.result.outcome.status], mark);
     });
 
-  it('must survive the loss that they must rebuild @all', () => {
+  it('must survive the loss that they must rebuild', () => {
     const { conditions } = sized('survive: host, rebuild: zone').outcome;
     assert.ok(conditions.some(({ what }) => what === 'repair'));
     const answer = survive(filesOf('survive: none, rebuild: zone', 30));

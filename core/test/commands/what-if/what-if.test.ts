@@ -36,7 +36,7 @@ describe('a comparison that was abandoned', () => {
   ];
   const wanted = { data: 4e12 };
 
-  it('leaves nothing behind that changes the next answer @all', () => {
+  it('leaves nothing behind that changes the next answer', () => {
     const whole = toEnd(whatIfOn(files).comparing(wanted));
     const whatIf = whatIfOn(files);
     // Each attempt gets further than the one before it, until one of them ends.

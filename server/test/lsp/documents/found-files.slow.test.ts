@@ -136,7 +136,7 @@ describe('the files of a cluster', () => {
     assert.match((await run('change HEAD:main.yaml main.yaml')).out, /nothing to do/);
   });
 
-  it('are found in a large repository within the limit of 1,000 files @all', async () => {
+  it('are found in a large repository within the limit of 1,000 files', async () => {
     const unrelated = Array.from({ length: 1200 }, (_, at) => [`app${at % 300}/${at}.json`, '{}']);
     const files = { ...withTiup, ...Object.fromEntries(unrelated), 'sql/policies.sql': policy };
     const { report, asked } = await inEditor(files, 'main.yaml');
