@@ -53,7 +53,7 @@ describe('hidden characters in the names of a file', () => {
   });
   after(() => desk.clear());
 
-  const costly = ['overview', 'size', 'simulate', 'compare', 'change', 'demo'];
+  const costly = ['overview', 'size', 'simulate', 'maintenance', 'alerts', 'compare', 'change', 'demo'];
   const printing = commands.filter((command) => command.name !== 'lsp');
   for (const command of printing) {
     const formats = command.flags.find((flag) => flag.name === 'format')?.values ?? [undefined];

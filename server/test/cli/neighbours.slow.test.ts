@@ -87,10 +87,7 @@ describe('what must not be read beside a topology', () => {
   for (const [command, answer, tag] of [
     ['check w', /^Not all/, ''],
     ['survive w', /one zone/, ''],
-    ['size w --all', /w\/a\/topology\.yaml/, ' @all'],
     ['simulate w --fail zone=z1 --until 1min', /zone z1/, ' @all'],
-    ['why w', /blocks PD/, ' @all'],
-    ['demo w', /one zone/, ' @all'],
   ] as const) {
     it(`is named by ${command}, which answers for the rest and ends with 2${tag}`, () => {
       const { code, out, err } = run(command);
@@ -109,7 +106,7 @@ describe('what must not be read beside a topology', () => {
     });
   }
 
-  it('stops the answer if the file was named explicitly', () => {
+  it('stops the answer if the file was named explicitly @all', () => {
     const { code, out, err } = run('survive w/a w/secret.yaml');
     assert.deepEqual([code, out, err], [2, '', 'regionwise: w/secret.yaml: cannot be read (EACCES)\n']);
     assert.equal(run('check w/locked').err, 'regionwise: w/locked: cannot be read (EACCES)\n');

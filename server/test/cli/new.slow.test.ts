@@ -39,7 +39,7 @@ describe('regionwise new', () => {
     ['--data 8TB --zones a,b,c', 9, 'a b c'],
     ['--qps 2000', 3, ''],
   ] as const)
-    it(`counts the machines for ${args}${stores === 12 ? ' @all' : ''}`, () => {
+    it(`counts the machines for ${args}${zones === '' ? '' : ' @all'}`, () => {
       const folder = `counted-${args.length}`;
       assert.equal(desk.run(['new', ...args.split(' '), '-o', `${folder}/shop.yaml`]).code, 0);
       const text = readFileSync(join(desk.folder, folder, 'shop.yaml'), 'utf8');

@@ -70,10 +70,10 @@ describe('commands on pasted output', () => {
     assert.deepEqual(answer.ok && answer.result.outcome, json('survive -', display).outcome);
   });
 
-  const cases: readonly [line: string, code: number, says: RegExp][] = [
+  const cases: readonly [line: string, code: number, says: RegExp, tag?: string][] = [
     ['check display.txt', 0, /display\.txt:7:1 .*pd\/machine-majority.*also display\.txt:6:1/s],
     ['why store.json', 1, /cancel-delete|scale-out/],
-    ['why long.json', 1, /cancel-delete|scale-out/],
+    ['why long.json', 1, /cancel-delete|scale-out/, ' @all'],
     ['survive display.txt', 0, /warning: .*pd-ctl/],
     ['size display.txt my.plan.yaml --all', 0, /500 GB/],
     ['size display.txt braces.plan.yaml --all', 0, /500 GB/],
@@ -83,7 +83,7 @@ describe('commands on pasted output', () => {
     ['survive schema.sql', 2, /schema\.sql names no TiKV/],
     ['survive cut.txt', 2, /cut\.txt/],
     ['check store.json cut.txt', 2, /cut\.txt/],
-    ['simulate display.txt --fail machine=10.8.2.1 --html shop/page.html', 0, /page\.html/],
+    ['simulate display.txt --fail machine=10.8.2.1 --html shop/page.html', 0, /page\.html/, ' @all'],
     ['check notes.txt', 0, /^Nothing was checked\.\nnotes\.txt was not understood\.\nRegionwise reads/],
     ['check notes.txt --format markdown', 0, /^\*\*Regionwise\*\*: Nothing was checked/],
     ['check notes.txt --format json', 0, /"notUnderstood": \[\s*"notes\.txt"/],
@@ -91,8 +91,8 @@ describe('commands on pasted output', () => {
     ['check job.yaml cron.json', 0, /job\.yaml was not understood.\ncron\.json was not/],
     ['check folder', 2, /^Nothing was checked/],
   ];
-  for (const [line, code, says] of cases) {
-    it(`${line}: exit ${code}`, () => {
+  for (const [line, code, says, tag = ''] of cases) {
+    it(`${line}: exit ${code}${tag}`, () => {
       const done = run(line);
       assert.match(done.out + done.err, says);
       assert.equal(done.code, code);

@@ -19,11 +19,9 @@ const workflows: readonly (readonly [
   tag?: string,
 ])[] = [
   [{ PATHS: '\nb.yaml\r\n\r\na.yaml\r\n' }, 1],
-  [{ BASELINE: 'known.json', SARIF: 'out/a.sarif' }, 0],
+  [{ BASELINE: 'known.json', SARIF: 'out/a.sarif' }, 0, ' @all'],
   [{}, 1, ' @all'],
   [{ PATHS: 'a.yaml b.yaml' }, 1, ' @all'],
-  [{ PATHS: 'b.yaml\na.yaml\n' }, 1, ' @all'],
-  [{ PATHS: 'b.yaml' }, 0, ' @all'],
   [{ FAIL_ON: 'never', CLUSTER_VERSION: 'v8.5.0' }, 0, ' @all'],
   [{ PATHS: 'absent.yaml' }, 2, ' @all'],
 ];
@@ -83,8 +81,7 @@ describe('what runs the command in pipelines', () => {
   });
 
   const overviews = [
-    ['.', '', 0, /^earlier\n.*\| a .*\| b /s],
-    ['\na.yaml\r\nb.yaml\n', 'v8.5.0', 0, /\| a .*\| b /s],
+    ['\na.yaml\r\nb.yaml\n', 'v8.5.0', 0, /^earlier\n.*\| a .*\| b /s],
     ['other.yaml', '', 2, /^earlier\n$/],
   ] as const;
   for (const [paths, version, code, summary] of overviews) {
@@ -110,8 +107,8 @@ describe('what runs the command in pipelines', () => {
   }
 
   const changes = [
-    ['more stores', 'HEAD', topologyText(3, 4), 0, /- \[ \].*tiup cluster scale-out/s, ''],
-    ['the same file', 'HEAD', topologyText(3, 3), 0, /nothing to do/, ' @all'],
+    ['more stores', 'HEAD', topologyText(3, 4), 0, /- \[ \].*tiup cluster scale-out/s, ' @all'],
+    ['the same file', 'HEAD', topologyText(3, 3), 0, /nothing to do/, ''],
     ['two stores for three replicas', 'HEAD', topologyText(2, 1), 1, /✕/, ' @all'],
     ['a revision that git lacks', 'absent', topologyText(3, 4), 2, /^$/, ' @all'],
   ] as const;

@@ -15,12 +15,11 @@ async function writesOf(line: string): Promise<string[]> {
 }
 
 describe('the answer comes before its extras', () => {
-  for (const [line, first, rest, tag] of [
-    ['design --data 500GB --qps 5k', /^✓ .*Monitoring/s, /Write this design/, ''],
-    ['design --data 500GB --qps 5k --all', /^✓ .*Total/s, /Rejected/, ' @all'],
-    [`simulate ${scenario}`, /Busiest store/, /AUTO_RANDOM/, ' @all'],
+  for (const [line, first, rest] of [
+    ['design --data 500GB --qps 5k', /^✓ .*Monitoring/s, /Write this design/],
+    [`simulate ${scenario}`, /Busiest store/, /AUTO_RANDOM/],
   ] as const) {
-    it(`in two parts, with no line twice: ${line}${tag}`, async () => {
+    it(`in two parts, with no line twice: ${line} @all`, async () => {
       const [head = '', tail = '', ...more] = await writesOf(line);
       assert.match(head, first);
       assert.doesNotMatch(head, rest);

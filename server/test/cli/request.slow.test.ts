@@ -57,8 +57,8 @@ describe('the purchase request', () => {
 
   // With ext4's reserve, the first order no longer lasts the year.
   for (const [kind, tag] of [
-    ['nodes', ''],
-    ['machines', ' @all'],
+    ['nodes', ' @all'],
+    ['machines', ''],
   ] as const)
     it(`for the remedy “${kind}” keeps its second order after Apply${tag}`, () => {
       const reserved = files.map((file) => ({ ...file, text: file.text.replace(', otherFiles: 0', '') }));

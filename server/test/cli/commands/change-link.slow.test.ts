@@ -29,7 +29,7 @@ describe('change from a committed symbolic link', () => {
     ['lost.yaml', /HEAD:lost\.yaml is a symbolic link/],
     ['outside.yaml', /HEAD:outside\.yaml is a symbolic link/],
   ] as const) {
-    it(link, () => {
+    it(`${link}${link === 'twice.yaml' ? ' @all' : ''}`, () => {
       const { out, err } = desk.run(['change', `HEAD:${link}`, 'current.yaml']);
       assert.match(out + err, said);
     });

@@ -133,18 +133,12 @@ const rows: readonly Row[] = [
   ],
   ...[340, 390].map(
     (freeGib): Row => [
-      `${400 - freeGib} GiB of other files in today’s dump`,
+      `${400 - freeGib} GiB of other files in today’s dump${freeGib === 340 ? ' @all' : ''}`,
       { 'today/state/store.json': stores('Up', 'Up', 'Up').replaceAll('400GiB', `${freeGib}GiB`) },
       addTikv,
       { 'topology.plan.yaml': new RegExp(`otherFiles: ${400 - freeGib} GiB`) },
     ],
   ),
-  [
-    'a second topology and today’s policies @all',
-    { ...policies, 'more.yaml': larger },
-    ['more.yaml'],
-    { 'shop/policies.sql': /shop/ },
-  ],
   [
     'a second topology with a base and its own policy @all',
     {

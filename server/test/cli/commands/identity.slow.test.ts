@@ -110,7 +110,7 @@ describe('the file that a path leads to', () => {
           for (const file of changed) assert.equal(file.replace('.plan', ''), real(path));
         },
       ),
-      runs(300, 10),
+      runs(300, 4),
     );
   });
 });

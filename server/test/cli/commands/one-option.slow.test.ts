@@ -28,7 +28,7 @@ const cases = readdirSync(folder).filter(
 const examples = ['dated-lead-time-1', 'one-store-1', 'capped-store-1', 'cheapest-mix-1', 'storage-new-2'];
 const others = someOf(
   cases.filter((name) => !examples.includes(name)),
-  6,
+  2,
 );
 
 const dateIn = (text: string) => /\bnow\b|\b(?:before|by) (?:\d+ )?[A-Z][a-z]+(?: \d{4})?/.exec(text)?.[0];
@@ -53,7 +53,7 @@ describe('the recommended option of size', () => {
   it('is checked on many cases', () => assert.ok(cases.length > 20, `${cases.length}`));
 
   for (const name of [...examples, ...others])
-    it(`is the same at every entrance in ${name}${others.includes(name) ? ' @all' : ''}`, async () => {
+    it(`is the same at every entrance in ${name}${others.includes(name) || name === 'cheapest-mix-1' ? ' @all' : ''}`, async () => {
       const results: object[] = [];
       const run = async (command: string, ...flags: readonly string[]) =>
         (

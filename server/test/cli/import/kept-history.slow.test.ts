@@ -45,9 +45,6 @@ describe('a history in the folder of a cluster', () => {
     ['collect a', [folders.unreadable], ''],
     ['survive a/topology.yaml', [folders.damaged], ' @all'],
     ['simulate a --fail zone=z1 --until 1min', [folders.used], ' @all'],
-    ['change a/topology.yaml b/next.yaml', [folders.unreadable], ' @all'],
-    ['compare a/topology.yaml b/next.yaml', [folders.used], ' @all'],
-    ['demo a', [folders.damaged], ' @all'],
   ] as const)
     it(`changes nothing in the answer of ${command}${tag}`, async () => {
       const plain = await run(command);

@@ -23,11 +23,11 @@ describe('streams of rows', () => {
         );
       });
 
-  for (const [start, row, tag] of [
-    ['id,note\n', '1,a\n', ''],
-    ['INSERT INTO t VALUES ', `(1,'${'a'.repeat(999)}'),`, ' @all'],
+  for (const [start, row] of [
+    ['id,note\n', '1,a\n'],
+    ['INSERT INTO t VALUES ', `(1,'${'a'.repeat(999)}'),`],
   ] as const)
-    it(`stops in a gzip without end that starts with ${start.trim()}${tag}`, async () => {
+    it(`stops in a gzip without end that starts with ${start.trim()} @all`, async () => {
       function* endless() {
         yield gzipSync(start);
         for (const member = gzipSync(row.repeat(1000)); ; ) yield member;

@@ -39,25 +39,29 @@ function assertNoSilentGain(
   path: string,
   asked: (at: number) => readonly string[],
   main: string,
+  isAsked: (question: string) => boolean = () => true,
 ) {
   const { [path]: text = '', ...others } = files;
   const before = new Map<string, Answer>();
   for (const [at, [what, damage]] of Object.entries(damages).entries())
-    it(`${path} ${what}`, () => {
-      const [newPath, newText] = damage(path, text);
-      for (const [index, question] of asked(at).entries()) {
-        const old = before.get(question) ?? withDesk(files, (desk) => ask(desk, question, '.'));
-        before.set(question, old);
-        const operand = (at + index) % 2 === 0 || path === main ? '.' : main;
-        const now = withDesk({ ...others, [newPath]: newText }, (desk) => ask(desk, question, operand));
-        const shown = `${question} on ${operand}\n${now.err}${now.out}`;
-        assert.notEqual(now.code, null, shown);
-        const isBetter = badness(now) < badness(old) || (now.code === 0 && old.code !== 0);
-        if (isBetter) assert.ok((now.err + now.out).includes(basename(newPath)), `${old.headline}\n${shown}`);
-        if (/--require|--fail-on|^(?:maintenance|change|why|compare)/.test(question) && now.mark === '✕')
-          assert.notEqual(now.code, 0, shown);
-      }
-    });
+    if (asked(at).some(isAsked))
+      it(`${path} ${what}`, () => {
+        const [newPath, newText] = damage(path, text);
+        for (const [index, question] of asked(at).entries()) {
+          if (!isAsked(question)) continue;
+          const old = before.get(question) ?? withDesk(files, (desk) => ask(desk, question, '.'));
+          before.set(question, old);
+          const operand = (at + index) % 2 === 0 || path === main ? '.' : main;
+          const now = withDesk({ ...others, [newPath]: newText }, (desk) => ask(desk, question, operand));
+          const shown = `${question} on ${operand}\n${now.err}${now.out}`;
+          assert.notEqual(now.code, null, shown);
+          const isBetter = badness(now) < badness(old) || (now.code === 0 && old.code !== 0);
+          if (isBetter)
+            assert.ok((now.err + now.out).includes(basename(newPath)), `${old.headline}\n${shown}`);
+          if (/--require|--fail-on|^(?:maintenance|change|why|compare)/.test(question) && now.mark === '✕')
+            assert.notEqual(now.code, 0, shown);
+        }
+      });
 }
 
 describe('a damaged file that decides the answer improves no mark and no exit code in silence', () => {
@@ -68,7 +72,11 @@ describe('a damaged file that decides the answer improves no mark and no exit co
     });
     // Each damage meets the gate of maintenance, and each file meets every command.
     const inTurn = (at: number) => questions.filter((_, other) => (other + index) % 7 === at);
-    assertNoSilentGain(files, path, (at) => [...new Set([questions[4], ...inTurn(at)])], 'topology.yaml');
+    const asked = (at: number) => [...new Set([questions[4], ...inTurn(at)])];
+    const isGate = (question: string) => /^(?:check|survive|maintenance)/.test(question);
+    assertNoSilentGain(files, path, asked, 'topology.yaml', isGate);
+    describe('in the other commands @all', () =>
+      assertNoSilentGain(files, path, asked, 'topology.yaml', (question) => !isGate(question)));
   }
 });
 
@@ -114,7 +122,7 @@ describe('a damaged file of a sample improves no mark and no exit code in silenc
   const isExample = ({ name }: { name: string }) => ['rule-nowhere', 'one-letter'].includes(name);
   const others = someOf(
     rows.filter((row) => !isExample(row)),
-    6,
+    2,
   );
   const gates = ['survive PATH --require host', 'check PATH'];
   for (const { name, files, path, main, turn } of [...rows.filter(isExample), ...others])

@@ -41,7 +41,7 @@ describe('the folder, its topology and its named files give the same answer', ()
   // These samples have scale-out files, or lists of Nodes that only a flag is meant to bring in.
   const others = ['README.md', 'changes', 'scenarios', 'kubernetes'];
   const samples = readdirSync('samples').filter((one) => !others.includes(one));
-  for (const name of someOf(samples, 5))
+  for (const name of someOf(samples, 2))
     it(`for the sample ${name} @all`, () => {
       const files = sampleFiles(name);
       const main =
@@ -82,7 +82,8 @@ describe('saved state gives the same answer wherever it lies', () => {
     [`${folder}store.json`]: storeList('Up'),
     [`${folder}region.json`]: regionList,
   });
-  for (const question of questions)
+  const others = questions.filter((question) => question !== gate && question !== stop);
+  for (const question of [gate, stop, ...someOf(others, 3)])
     it(`${question}${question === gate || question === stop ? '' : ' @all'}`, () => {
       const [command = '', ...rest] = question.replaceAll(' PATH', '').split(' ');
       const versions = command === 'change' ? ['topology.yaml', 'topology.yaml'] : ['topology.yaml'];

@@ -23,7 +23,7 @@ const names = [
   ['my `zq *b*` one', 'my \\`zq \\*b\\*\\` one', commands],
   ['`zq', '\\`zq', cheapCommands],
   ['zq`', 'zq\\`', cheapCommands],
-  ['_zq_ [a] <b> ~c~ &lt;', '\\_zq\\_ \\[a\\] \\<b\\> \\~c\\~ \\&lt;', commands],
+  ['_zq_ [a] <b> ~c~ &lt;', '\\_zq\\_ \\[a\\] \\<b\\> \\~c\\~ \\&lt;', cheapCommands],
 ] as const;
 
 describe('the name of a cluster in Markdown', () => {

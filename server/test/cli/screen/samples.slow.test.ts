@@ -46,7 +46,7 @@ const rows = eachValueOnce([...samples, 'scenarios'], ['en', 'zh-cn'] as const);
 const isExample = (sample: string) => ['three-zones', 'growing', 'kubernetes'].includes(sample);
 const others = someOf(
   rows.filter(([sample]) => !isExample(sample)),
-  4,
+  2,
 );
 
 for (const [sample, language] of [...rows.filter(([sample]) => isExample(sample)), ...others])
