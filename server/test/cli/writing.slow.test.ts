@@ -21,6 +21,7 @@ const oldText = withNonce(wholePage('', 'en', 'the old content\n'.repeat(2000), 
 const writers = [
   ['check a.yaml --baseline FILE --write-baseline', ''],
   ['check a.yaml --output json=FILE', ''],
+  ['check a.yaml --output text=FILE --format sarif', ' @all'],
   ['demo a.yaml --html FILE', ' @all'],
   ['overview a.yaml --html FILE', ' @all'],
   ['simulate a.yaml --fail zone=z1 --until 1min --html FILE', ''],
@@ -53,13 +54,11 @@ describe('a file that a command writes', () => {
       ? `{"schema": "regionwise/baseline/1"${oldText}`
       : oldText;
 
-    // One page stands for the others, because a full disk takes a new process.
-    if (tag === '')
-      it(`is written whole or not at all: ${writer}${writer.includes('--html') ? ' @all' : ''}`, () => {
-        desk.write({ 'out/old': old });
-        assertRefusedWhenFull(writer, 'out/old');
-        assert.equal(text('out/old'), old);
-      });
+    it(`is written whole or not at all: ${writer}${writer.includes('--html') ? ' @all' : tag}`, () => {
+      desk.write({ 'out/old': old });
+      assertRefusedWhenFull(writer, 'out/old');
+      assert.equal(text('out/old'), old);
+    });
 
     it(`replaces the old file, keeps its mode and follows its links: ${writer}${tag}`, () => {
       desk.write({ 'out/old': old });
@@ -88,14 +87,11 @@ describe('a file that a command writes', () => {
   it('is not begun if it is new and cannot be written whole', () =>
     assertRefusedWhenFull('check a.yaml --output json=FILE', 'out/new'));
 
-  it('may be a pipe or a device', () => {
+  it('may be a pipe, a device or standard output, which keeps what else is printed', () => {
     const output = 'regionwise check a.yaml --format markdown --output json';
     const piped = desk.shell(`mkfifo pipe; cat pipe >got & ${output}=pipe >/dev/null; wait`);
     assert.deepEqual([piped.err, JSON.parse(text('got')).schema], ['', 'regionwise/check/1']);
     assert.match(desk.shell(`${output}=/dev/full`).err, /^regionwise: \/dev\/full: .*\(ENOSPC\)/);
-  });
-
-  it('may be standard output, which keeps what else is printed @all', () => {
     const report = 'regionwise demo a.yaml --html /dev/stdout';
     desk.shell(`${report} | cat >piped; ${report} >got`);
     assert.match(text('piped'), /^✓ .*<!doctype html>.*<\/html>.*\/dev\/stdout/s);
@@ -135,17 +131,19 @@ describe('standard output', () => {
   const desk = new Desk().write({ 'a.yaml': topologyText(3, 20).replace('zone: "z1"', 'zone: "z 1"') });
   after(() => desk.clear());
 
-  for (const [script, cause] of [
-    ['regionwise --help >/dev/full', 'ENOSPC'],
-    ['ulimit -f 1; regionwise check a.yaml >short', 'EFBIG'],
+  for (const [script, cause, tag] of [
+    ['regionwise --help >/dev/full', 'ENOSPC', ''],
+    ['ulimit -f 1; regionwise check a.yaml >short', 'EFBIG', ''],
+    ['regionwise survive a.yaml --format json >/dev/full', 'ENOSPC', ' @all'],
+    ['ulimit -f 1; regionwise explain >short', 'EFBIG', ' @all'],
   ] as const)
-    it(`is reported if it does not take the whole output: ${script}`, () => {
+    it(`is reported if it does not take the whole output: ${script}${tag}`, () => {
       const { code, err } = desk.shell(script);
       assert.equal(code, 2);
       assert.match(err, new RegExp(`^regionwise: standard output .*\\(${cause}\\)\n$`));
     });
 
-  it('is ignored once its reader has gone @all', () => {
+  it('is ignored once its reader has gone', () => {
     assert.equal(desk.shell('regionwise survive a.yaml --format json | head -c 1').err, '');
   });
 });

@@ -28,11 +28,13 @@ describe('import of bad input', () => {
       .join();
 
   // `head` ends the input in case the limit does not.
-  for (const [script, cause] of [
-    ['yes | head -c 100000000 | regionwise survive -', /<stdin> .*\b64 MiB/],
-    ['ulimit -v 4000000; regionwise import /dev/zero', /zero .*\b256 MiB/],
+  for (const [script, cause, tag] of [
+    ['yes | head -c 400000000 | regionwise import -', /<stdin> .*\b256 MiB/, ' @all'],
+    ['yes | head -c 100000000 | regionwise survive -', /<stdin> .*\b64 MiB/, ''],
+    ['regionwise check <(yes | head -c 100000000)', /\b64 MiB/, ' @all'],
+    ['ulimit -v 4000000; regionwise import /dev/zero', /zero .*\b256 MiB/, ''],
   ] as const) {
-    it(`stops reading in ${script}`, () => {
+    it(`stops reading in ${script}${tag}`, () => {
       const { code, err } = desk.shell(script, { shell: 'bash' });
       assert.match(err, cause);
       assert.equal(code, 2);

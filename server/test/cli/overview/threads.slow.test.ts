@@ -37,9 +37,10 @@ await import(${JSON.stringify(pathToFileURL(builtCommand()).href)});
 const workers = [
   ['works', '', true],
   ['exits in its first cluster', 'process.exit(1)', false],
+  ['throws in its first cluster', "throw new Error('broken')", false],
 ] as const;
 
-describe('an overview on four cores @all', () => {
+describe('an overview on four cores', () => {
   const sound = cleanTopologyText(3, 1);
   // The worker begins with the second cluster. The broken ones cost no time, and make up the count.
   const desk = new Desk().write({
@@ -69,12 +70,12 @@ describe('an overview on four cores @all', () => {
   });
 
   for (const [fate, before, delivers] of workers)
-    it(`gives the output, page and exit code of one thread if the worker ${fate}`, async () => {
+    it(`gives the output, page and exit code of one thread if the worker ${fate}${delivers ? '' : ' @all'}`, async () => {
       desk.write({ 'worker.mjs': workerScript(before), 'delivered.log': '' });
       assert.deepEqual(await answer({ cores: () => 4, script: join(desk.folder, 'worker.mjs') }), alone);
       assert.equal(read('delivered.log').startsWith('1\n'), delivers);
     });
 
-  it('gives them too if no worker can start', async () =>
+  it('gives them too if no worker can start @all', async () =>
     assert.deepEqual(await answer({ cores: () => 4, script: join(desk.folder, 'gone.mjs') }), alone));
 });
